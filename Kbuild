@@ -12,23 +12,23 @@ KMQ_VERSION := 1.0.0
 kmq-entry-y := $(addprefix entry/, \
 	       main.o dev.o ioctl.o conn_file.o queue_file.o put_ioctl.o \
 	       get_ioctl.o ext.o vec.o window_file.o admin_file.o plain.o \
-	       census_ioctl.o alternate.o)
+	       display_ioctl.o alternate.o)
 
 kmq-calls-y := $(addprefix calls/, \
 	       call.o connect.o open.o put.o put_check.o put_plan.o put_group.o \
 	       put_make.o put_place.o put_follow.o cut.o put_room.o put_context.o get.o \
 	       get_again.o get_ahead.o get_wait.o get_check.o get_want.o \
 	       get_judge.o get_return.o inquire.o route.o xmit.o dynamic.o \
-	       report.o post.o trigger.o event.o)
+	       report.o emit.o trigger.o event.o)
 
 kmq-admin-y := $(addprefix admin/, \
-	       admin.o admin_object.o attr.o census.o cluster.o qmgrs.o relied.o \
+	       admin.o admin_object.o attr.o display.o cluster.o qmgrs.o relied.o \
 	       resolve.o)
 
 kmq-engine-y := $(addprefix engine/, \
 		msg.o context.o store.o group.o item.o chain.o search.o mark.o \
-		queue.o run.o handle.o filing.o wait.o serve.o cancel.o \
-		notify.o take.o own.o uow.o conn.o qmgr.o object.o watch.o \
+		queue.o run.o handle.o filing.o wait.o dispatch.o cancel.o \
+		signal.o take.o overlay.o uow.o conn.o qmgr.o object.o watch.o \
 		window.o account.o owner.o)
 
 # KUnit suites of module/tests/.  They are linked with the engine, and with
@@ -37,7 +37,7 @@ kmq-engine-y := $(addprefix engine/, \
 # objects of the two must not share a directory.
 kmq-tests-y := fixture.o waiter.o oracle.o conn_test.o msg_test.o store_test.o \
 	       group_test.o chain_test.o search_test.o take_test.o uow_test.o \
-	       wait_test.o quick_test.o serve_test.o qmgr_test.o attr_test.o \
+	       wait_test.o quick_test.o dispatch_test.o qmgr_test.o attr_test.o \
 	       put_group_test.o cut_test.o run_test.o window_test.o \
 	       filing_test.o locks_test.o
 kmq-logic-y := admin/attr.o calls/put_group.o calls/cut.o admin/relied.o

@@ -2,7 +2,7 @@
 /*
  * How gets wait for messages, as a model for spin. What it shows and how to run
  * it: Documentation/waiting.md. The code: module/engine/wait.c, take.c, get.c, conn.c,
- * notify.c; names in comments are those of functions there.
+ * signal.c; names in comments are those of functions there.
  *
  * One of GETS, BREAK and SIGNALS says who takes part. With PASSES a put may hand
  * its message over without its being visible. The other macros, all named

@@ -181,7 +181,7 @@ static u32 kmq_admin_base(struct kmq_qmgr *qmgr, const struct kmq_define *cmd,
 	if (!like)
 		return MQRC_UNKNOWN_OBJECT_NAME;
 	if (like->type == cmd->q_type) {
-		kmq_queue_lock_beside(like);
+		kmq_queue_lock_keep_window(like);
 		*attrs = like->attrs;
 		mutex_unlock(&like->lock);
 	} else {
@@ -468,7 +468,7 @@ static u32 kmq_edit_alter(struct kmq_edit *edit)
 
 	if (queue->type != edit->cmd->q_type)
 		return MQRCCF_OBJECT_WRONG_TYPE;
-	kmq_queue_lock_beside(queue);
+	kmq_queue_lock_keep_window(queue);
 	reason = kmq_edit_altered_locked(edit, &edit->relied);
 	mutex_unlock(&queue->lock);
 	return reason ?: kmq_edit_commit(edit);
@@ -738,7 +738,7 @@ int kmq_admin_status(struct kmq_qmgr *qmgr, struct kmq_queue *queue,
 	queue = queue ? kmq_queue_get(queue) : kmq_qmgr_find(qmgr, cmd->name);
 	if (!queue)
 		return kmq_fail(cmd, MQRC_UNKNOWN_OBJECT_NAME);
-	kmq_queue_lock_beside(queue);
+	kmq_queue_lock_keep_window(queue);
 	deleted = queue->deleted;
 	if (!deleted)
 		kmq_admin_status_locked(queue, cmd);

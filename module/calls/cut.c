@@ -81,7 +81,7 @@ static void kmq_cut_headers_end(struct kmq_cut *cut)
 }
 
 /* Look at the header at @cut->begin, of which @front is the beginning. */
-static void kmq_cut_judge(struct kmq_cut *cut,
+static void kmq_cut_learn(struct kmq_cut *cut,
 			  const struct kmq_header_kind *kind, const u8 *front)
 {
 	s32 length = kind->length;
@@ -121,7 +121,7 @@ static int kmq_cut_header(struct kmq_cut *cut, s32 at,
 	iov_iter_advance(&from, cut->begin - at);
 	if (copy_from_iter(front, need, &from) != need)
 		return -EFAULT;
-	kmq_cut_judge(cut, kind, front);
+	kmq_cut_learn(cut, kind, front);
 	return 0;
 }
 

@@ -47,7 +47,7 @@ bool kmq_dynamic_name_valid(const u8 *pattern)
 }
 
 /* Can the new queue have this name? In the order of O-OPEN-13. */
-static u32 kmq_dynamic_judge_name(const struct kmq_open_call *call,
+static u32 kmq_dynamic_check_name(const struct kmq_open_call *call,
 				  const u8 *name)
 {
 	if (kmq_qmgr_find_locked(call->queue->qmgr, name))
@@ -67,13 +67,13 @@ static u32 kmq_dynamic_choose_name(const struct kmq_open_call *call, u8 *name)
 
 	memcpy(name, pattern, KMQ_NAME_LEN);
 	if (pattern[n - 1] != '*')
-		return kmq_dynamic_judge_name(call, name);
+		return kmq_dynamic_check_name(call, name);
 	do {
 		kmq_qmgr_new_id(call->queue->qmgr, id);
 		snprintf(digits, sizeof(digits), "%016llX",
 			 get_unaligned_be64(id + 16));
 		memcpy(name + n - 1, digits, KMQ_DYNAMIC_DIGITS);
-		reason = kmq_dynamic_judge_name(call, name);
+		reason = kmq_dynamic_check_name(call, name);
 		/* Of the system's names every one is relied on. */
 	} while (reason == MQRC_OBJECT_ALREADY_EXISTS ||
 		 (reason && !kmq_name_is_systems(name)));

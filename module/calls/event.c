@@ -12,7 +12,7 @@
 #include "admin/resolve.h"
 #include "calls/call.h"
 #include "calls/event.h"
-#include "calls/post.h"
+#include "calls/emit.h"
 #include "common/mqi.h"
 #include "engine/context.h"
 #include "engine/qmgr.h"
@@ -130,29 +130,31 @@ static void kmq_pcf_text(struct kmq_pcf *pcf, s32 parameter, const u8 *text,
 	memcpy(cfst + 1, text, length);
 }
 
-static void kmq_event_post(struct kmq_qmgr *qmgr, const char *q,
+static void kmq_event_emit(struct kmq_qmgr *qmgr, const char *q,
 			   const struct kmq_pcf *pcf)
 {
 	u8 name[KMQ_NAME_LEN] = {};
-	struct kmq_post_to to = {
-		.q = name, .qmgr = qmgr->name, .quiet = true,
+	struct kmq_emit_to to = {
+		.q = name,
+		.qmgr = qmgr->name,
+		.quiet = true,
 	};
 	struct kmq_unit unit;
 	struct kmq_msg *msg;
 
 	memcpy(name, q, strlen(q));
 	kmq_name_pad(name, KMQ_NAME_LEN);
-	msg = kmq_post_make(qmgr, pcf->length, "MQEVENT ");
+	msg = kmq_emit_make(qmgr, pcf->length, "MQEVENT ");
 	if (!msg)
 		return;
 	memcpy(msg->data, pcf->data, pcf->length);
 	kmq_uow_init(&unit);
-	if (kmq_post(qmgr, &to, msg, &unit))
+	if (kmq_emit(qmgr, &to, msg, &unit))
 		kmq_msg_free(msg);
 	kmq_uow_commit(&unit);
 }
 
-static void kmq_event_post_perfm(struct kmq_queue *queue,
+static void kmq_event_emit_perfm(struct kmq_queue *queue,
 				 const struct kmq_notice *notice)
 {
 	static const u32 reasons[] = {
@@ -172,7 +174,7 @@ static void kmq_event_post_perfm(struct kmq_queue *queue,
 	kmq_pcf_number(&pcf, MQIA_HIGH_Q_DEPTH, notice->high_depth);
 	kmq_pcf_number(&pcf, MQIA_MSG_ENQ_COUNT, notice->puts);
 	kmq_pcf_number(&pcf, MQIA_MSG_DEQ_COUNT, notice->gets);
-	kmq_event_post(qmgr, "SYSTEM.ADMIN.PERFM.EVENT", &pcf);
+	kmq_event_emit(qmgr, "SYSTEM.ADMIN.PERFM.EVENT", &pcf);
 }
 
 /**
@@ -186,13 +188,13 @@ void kmq_event_send(struct kmq_queue *queue)
 
 	if (likely(!READ_ONCE(queue->seen.notice_count)))
 		return;
-	kmq_queue_lock_beside(queue);
+	kmq_queue_lock_keep_window(queue);
 	count = queue->seen.notice_count;
 	memcpy(notices, queue->seen.notices, count * sizeof(*notices));
 	WRITE_ONCE(queue->seen.notice_count, 0);
 	mutex_unlock(&queue->lock);
 	for (i = 0; i < count; i++)
-		kmq_event_post_perfm(queue, &notices[i]);
+		kmq_event_emit_perfm(queue, &notices[i]);
 }
 
 /**
@@ -203,7 +205,7 @@ void kmq_event_full(struct kmq_queue *queue)
 {
 	if (!(READ_ONCE(queue->watch) & KMQ_WATCH_DEPTH))
 		return;
-	kmq_queue_lock_beside(queue);
+	kmq_queue_lock_keep_window(queue);
 	kmq_watch_full_locked(queue);
 	mutex_unlock(&queue->lock);
 	kmq_event_send(queue);
@@ -224,10 +226,10 @@ static void kmq_event_begin_qmgr(struct kmq_pcf *pcf,
 	kmq_pcf_text(pcf, MQCA_Q_MGR_NAME, qmgr->name, KMQ_NAME_LEN);
 }
 
-static void kmq_event_post_qmgr(struct kmq_qmgr *qmgr,
+static void kmq_event_emit_qmgr(struct kmq_qmgr *qmgr,
 				const struct kmq_pcf *pcf)
 {
-	kmq_event_post(qmgr, "SYSTEM.ADMIN.QMGR.EVENT", pcf);
+	kmq_event_emit(qmgr, "SYSTEM.ADMIN.QMGR.EVENT", pcf);
 }
 
 /**
@@ -246,7 +248,7 @@ void kmq_event_inhibited(struct kmq_conn *conn, const struct kmq_queue *named,
 	kmq_event_begin_qmgr(&pcf, conn->qmgr, reason);
 	kmq_pcf_text(&pcf, MQCA_Q_NAME, named->name, KMQ_NAME_LEN);
 	kmq_event_put_appl(&pcf, conn);
-	kmq_event_post_qmgr(conn->qmgr, &pcf);
+	kmq_event_emit_qmgr(conn->qmgr, &pcf);
 }
 
 static bool kmq_event_is_local(u32 reason)
@@ -290,7 +292,7 @@ void kmq_event_open_failed(const struct kmq_open_call *call, u32 reason)
 		kmq_pcf_text(&pcf, MQCA_BASE_OBJECT_NAME, base, KMQ_NAME_LEN);
 	}
 	kmq_event_put_appl(&pcf, conn);
-	kmq_event_post_qmgr(qmgr, &pcf);
+	kmq_event_emit_qmgr(qmgr, &pcf);
 }
 
 /**
@@ -312,5 +314,5 @@ void kmq_event_state(struct kmq_qmgr *qmgr, u32 was, u32 state)
 		kmq_pcf_number(&pcf, MQIACF_REASON_QUALIFIER,
 			       state == KMQ_QMGR_QUIESCING ?
 			       MQRQ_Q_MGR_QUIESCING : MQRQ_Q_MGR_STOPPING);
-	kmq_event_post_qmgr(qmgr, &pcf);
+	kmq_event_emit_qmgr(qmgr, &pcf);
 }

@@ -12,7 +12,7 @@
 #include "calls/route.h"
 #include "common/compat.h"
 #include "common/limits.h"
-#include "engine/notify.h"
+#include "engine/signal.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
 
@@ -469,7 +469,7 @@ static void kmq_get_end_posted_signal(struct kmq_handle *handle)
 {
 	struct kmq_signal *signal = NULL;
 
-	kmq_queue_lock_beside(handle->queue);
+	kmq_queue_lock_keep_window(handle->queue);
 	if (handle->signal_status != KMQ_SIGNAL_OUTSTANDING) {
 		signal = handle->signal;
 		handle->signal = NULL;
@@ -633,7 +633,7 @@ int kmq_call_get(struct kmq_get_call *call)
 int kmq_call_signal_status(struct kmq_handle *handle,
 			   struct kmq_signal_status *cmd)
 {
-	kmq_queue_lock_beside(handle->queue);
+	kmq_queue_lock_keep_window(handle->queue);
 	cmd->out_status = handle->signal_status;
 	mutex_unlock(&handle->queue->lock);
 	return kmq_ok(cmd);

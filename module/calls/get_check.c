@@ -5,7 +5,7 @@
  */
 #include <linux/bits.h>
 #include "calls/get.h"
-#include "engine/notify.h"
+#include "engine/signal.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
 

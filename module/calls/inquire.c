@@ -144,7 +144,7 @@ static int kmq_inquire_queue(struct kmq_attrs_call *call)
 	struct kmq_queue *queue = call->queue;
 	int err;
 
-	kmq_queue_lock_beside(queue);
+	kmq_queue_lock_keep_window(queue);
 	err = queue->deleted ? kmq_fail(call->cmd, MQRC_Q_DELETED) :
 			       kmq_inquire_all(call);
 	mutex_unlock(&queue->lock);

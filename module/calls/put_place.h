@@ -96,7 +96,7 @@ static __always_inline u32 kmq_put_place(struct kmq_put_run *run, u32 first,
 {
 	u32 i, done;
 
-	kmq_queue_lock_beside(run->queue);
+	kmq_queue_lock_keep_window(run->queue);
 	done = __kmq_put_place(run, first, count, steps);
 	mutex_unlock(&run->queue->lock);
 	for (i = 0; i < run->woken_count; i++)

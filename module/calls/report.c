@@ -9,7 +9,7 @@
 #include <linux/ktime.h>
 #include <linux/slab.h>
 #include <linux/string.h>
-#include "calls/post.h"
+#include "calls/emit.h"
 #include "calls/report.h"
 #include "common/mqi.h"
 #include "engine/context.h"
@@ -202,7 +202,7 @@ u32 kmq_report_put(struct kmq_qmgr *qmgr, const struct kmq_report_on *on,
 	const struct kmq_reply *reply = on->msgs[0]->reply;
 	bool persistent = on->msgs[0]->persistent;
 	struct kmq_msg *report;
-	struct kmq_post_to to = {};
+	struct kmq_emit_to to = {};
 	u32 reason;
 
 	if (!reply)
@@ -214,12 +214,12 @@ u32 kmq_report_put(struct kmq_qmgr *qmgr, const struct kmq_report_on *on,
 	to.q = reply->q;
 	to.qmgr = reply->qmgr;
 	to.putter = reply->defined ? NULL : reply->putter;
-	reason = reply->putter ? kmq_post(qmgr, &to, report, unit) :
-				 MQRC_NOT_AUTHORIZED;
+	reason = reply->putter ? kmq_emit(qmgr, &to, report, unit)
+			       : MQRC_NOT_AUTHORIZED;
 	if (!reason)
 		return MQRC_NONE;
 	if (!(report->md.report & MQRO_DISCARD_MSG))
-		reason = kmq_post_bury(qmgr, &to, report, reason, unit);
+		reason = kmq_emit_to_dlq(qmgr, &to, report, reason, unit);
 	else
 		reason = MQRC_NONE;
 	kmq_msg_free(report);

@@ -14,7 +14,7 @@
  */
 #include <linux/err.h>
 #include <linux/string.h>
-#include "calls/post.h"
+#include "calls/emit.h"
 #include "calls/trigger.h"
 #include "common/mqi.h"
 #include "engine/object.h"
@@ -122,18 +122,20 @@ static void kmq_trigger_fill(struct kmq_tm *tm, const struct kmq_queue *queue,
 }
 
 /* Put it, or bury it (O-TRIG-8). Return: 0 or why it is gone. */
-static u32 kmq_trigger_post(struct kmq_qmgr *qmgr,
+static u32 kmq_trigger_emit(struct kmq_qmgr *qmgr,
 			    const struct kmq_trigger_spec *spec,
 			    struct kmq_msg *msg, struct kmq_unit *made)
 {
-	struct kmq_post_to to = {
-		.q = spec->initiation_q, .qmgr = qmgr->name, .quiet = true,
+	struct kmq_emit_to to = {
+		.q = spec->initiation_q,
+		.qmgr = qmgr->name,
+		.quiet = true,
 	};
-	u32 reason = kmq_post(qmgr, &to, msg, made);
+	u32 reason = kmq_emit(qmgr, &to, msg, made);
 
 	if (!reason)
 		return MQRC_NONE;
-	reason = kmq_post_bury(qmgr, &to, msg, reason, made);
+	reason = kmq_emit_to_dlq(qmgr, &to, msg, reason, made);
 	kmq_msg_free(msg);
 	return reason;
 }
@@ -164,7 +166,7 @@ u32 kmq_trigger_make(struct kmq_queue *queue, struct kmq_unit *made)
 	kmq_trigger_read_spec(queue, &spec);
 	if (spec.initiation_q[0] == ' ')
 		return 0;
-	msg = kmq_post_make(qmgr, KMQ_TM_LENGTH, "MQTRIG  ");
+	msg = kmq_emit_make(qmgr, KMQ_TM_LENGTH, "MQTRIG  ");
 	if (!msg) {
 		kmq_trigger_owe(queue);
 		return 0;
@@ -175,7 +177,7 @@ u32 kmq_trigger_make(struct kmq_queue *queue, struct kmq_unit *made)
 		kmq_msg_free(msg);
 		return 0;
 	}
-	if (kmq_trigger_post(qmgr, &spec, msg, made) !=
+	if (kmq_trigger_emit(qmgr, &spec, msg, made) !=
 	    MQRC_STORAGE_NOT_AVAILABLE)
 		return 1;
 	kmq_trigger_owe(queue);

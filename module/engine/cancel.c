@@ -5,7 +5,7 @@
 #include <linux/poll.h>
 #include <linux/sched.h>
 #include "engine/handle.h"
-#include "engine/notify.h"
+#include "engine/signal.h"
 #include "engine/queue.h"
 #include "engine/wait.h"
 

@@ -10,16 +10,16 @@
 #include "engine/store.h"
 
 /**
- * kmq_chain_judge - does a complete chain begin with a segment
+ * kmq_chain_evaluate - does a complete chain begin with a segment
  * @group: its group
  * @segments: its segments object, irregular, in which nothing is stale behind it
  * @item: the segment
  *
  * Return: is it a last one, or is there a next one that begins one?
  */
-bool kmq_chain_judge(const struct kmq_group *group,
-		     const struct kmq_segments *segments,
-		     const struct kmq_member *item)
+bool kmq_chain_evaluate(const struct kmq_group *group,
+			const struct kmq_segments *segments,
+			const struct kmq_member *item)
 {
 	s32 length = kmq_segment_length(item->msg);
 	const struct kmq_member *next;
@@ -54,7 +54,7 @@ void kmq_chain_arrived(const struct kmq_group *group,
 	item->whole = false;
 	if (item->offset <= segments->stale)
 		return;
-	item->whole = kmq_chain_judge(group, segments, item);
+	item->whole = kmq_chain_evaluate(group, segments, item);
 	if (!item->offset || !kmq_item_is_first(item))
 		return;
 	next = kmq_item_following(item);
@@ -81,7 +81,7 @@ void kmq_chain_leaving(const struct kmq_group *group,
 		return;
 	next = kmq_item_following(item);
 	if (next && kmq_item_same_place(next, item)) {
-		next->whole = kmq_chain_judge(group, segments, next);
+		next->whole = kmq_chain_evaluate(group, segments, next);
 		is = next->whole;
 	}
 	if (item->whole != is)
@@ -117,7 +117,7 @@ static void kmq_chain_settle_heads(struct kmq_store *store,
 
 	for (; kmq_chain_is_of(item, segments, kind) && !item->offset;
 	     item = kmq_item_following(item)) {
-		item->whole = kmq_chain_judge(group, segments, item);
+		item->whole = kmq_chain_evaluate(group, segments, item);
 		kmq_store_refile(store, item->msg);
 		cond_resched();
 	}
@@ -150,7 +150,7 @@ bool kmq_chain_settle(struct kmq_store *store, struct kmq_group *group,
 		if (*steps)
 			--*steps;
 		if (kmq_item_is_first(item))
-			item->whole = kmq_chain_judge(group, segments, item);
+			item->whole = kmq_chain_evaluate(group, segments, item);
 		cond_resched();
 	}
 	segments->stale = -1;

@@ -31,9 +31,9 @@ void kmq_chain_arrived(const struct kmq_group *group,
 void kmq_chain_leaving(const struct kmq_group *group,
 		       struct kmq_segments *segments,
 		       const struct kmq_member *item);
-bool kmq_chain_judge(const struct kmq_group *group,
-		     const struct kmq_segments *segments,
-		     const struct kmq_member *item);
+bool kmq_chain_evaluate(const struct kmq_group *group,
+			const struct kmq_segments *segments,
+			const struct kmq_member *item);
 bool kmq_chain_settle(struct kmq_store *store, struct kmq_group *group,
 		      struct kmq_segments *segments, u32 *steps);
 

@@ -8,7 +8,7 @@
 #include "common/compat.h"
 #include "engine/filing.h"
 #include "engine/handle.h"
-#include "engine/own.h"
+#include "engine/overlay.h"
 #include "engine/search.h"
 #include "engine/store.h"
 #include "engine/wait.h"
@@ -31,8 +31,8 @@ RB_DECLARE_CALLBACKS_MAX(static, kmq_waiter_reach, struct kmq_waiter, node, u64,
  */
 bool kmq_waiter_has_own(const struct kmq_waiter *waiter)
 {
-	return waiter->take ? kmq_own_any(waiter->take) :
-			      !list_empty(&waiter->handle->locked);
+	return waiter->take ? kmq_overlay_any(waiter->take)
+			    : !list_empty(&waiter->handle->locked);
 }
 
 /**

@@ -383,7 +383,7 @@ bool kmq_segments_whole(struct kmq_store *store, const struct kmq_msg *first)
 	if (!member->segments->irregular)
 		return member->segments->complete;
 	kmq_store_settle(store);
-	return kmq_chain_judge(member->group, member->segments, member);
+	return kmq_chain_evaluate(member->group, member->segments, member);
 }
 
 static void kmq_segments_advance(const struct kmq_group *group,

@@ -8,7 +8,7 @@
 #include "engine/context.h"
 #include "engine/handle.h"
 #include "engine/mark.h"
-#include "engine/notify.h"
+#include "engine/signal.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
 
@@ -188,7 +188,7 @@ void kmq_handle_drop_signal(struct kmq_handle *handle)
 	struct kmq_queue *queue = handle->queue;
 	struct kmq_signal *signal;
 
-	kmq_queue_lock_beside(queue);
+	kmq_queue_lock_keep_window(queue);
 	signal = kmq_handle_take_signal_locked(handle);
 	mutex_unlock(&queue->lock);
 	if (signal)
@@ -202,7 +202,7 @@ static bool kmq_handle_begin_close(struct kmq_handle *handle)
 	struct kmq_signal *signal;
 	bool closed;
 
-	kmq_queue_lock_beside(queue);
+	kmq_queue_lock_keep_window(queue);
 	closed = handle->closed;
 	WRITE_ONCE(handle->closed, true);
 	/* Before its locks, or it would be posted for what they held. */

@@ -69,7 +69,7 @@ struct kmq_reply {
  * @order_node: in kmq_group.order, by key
  * @msg: the message
  * @signalled: number of the offer in which a signal was posted for it, see
- *	serve.c
+ *	dispatch.c
  * @kind: enum kmq_item_kind, while the message is on a queue
  * @whole: of a head, or the first one of its place, of irregular segments: a
  *	complete chain begins here, see DOC: Chains

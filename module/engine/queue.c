@@ -144,7 +144,7 @@ void kmq_queue_leave_group(struct kmq_queue *queue, struct kmq_msg *msg)
 {
 	if (!msg->member || kmq_group_leave(msg))
 		return;
-	kmq_queue_lock_beside(queue);
+	kmq_queue_lock_keep_window(queue);
 	kmq_group_detach(&queue->store, msg);
 	mutex_unlock(&queue->lock);
 }
@@ -263,7 +263,7 @@ void kmq_queue_report_expired(struct kmq_queue *queue)
 	struct kmq_msg *msg;
 	LIST_HEAD(expired);
 
-	kmq_queue_lock_beside(queue);
+	kmq_queue_lock_keep_window(queue);
 	list_splice_init(&queue->expired, &expired);
 	mutex_unlock(&queue->lock);
 	list_for_each_entry(msg, &expired, link) {
@@ -271,7 +271,7 @@ void kmq_queue_report_expired(struct kmq_queue *queue)
 		cond_resched();
 	}
 	while (!list_empty(&expired)) {
-		kmq_queue_lock_beside(queue);
+		kmq_queue_lock_keep_window(queue);
 		kmq_queue_forget_some_locked(queue, &expired);
 		mutex_unlock(&queue->lock);
 		cond_resched();

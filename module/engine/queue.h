@@ -48,7 +48,7 @@ struct kmq_handle;
  * them may be read at any time, by READ_ONCE(); texts need 3 or 4. No user
  * memory is touched and nothing is allocated under 4.
  *
- * Lock 4 is taken by kmq_queue_lock(), or by kmq_queue_lock_beside() where that
+ * Lock 4 is taken by kmq_queue_lock(), or by kmq_queue_lock_keep_window() where that
  * is enough: either brings the queue up to what a program has claimed by itself,
  * see DOC: Windows in window.h. Both insist on 3 not being held.
  */
@@ -195,7 +195,7 @@ static inline bool kmq_queue_trylock(struct kmq_queue *queue)
 }
 
 /**
- * kmq_queue_lock_beside - lock a queue, to look at it or to add to it
+ * kmq_queue_lock_keep_window - lock a queue, to look at it or to add to it
  * @queue: the queue; to be unlocked by mutex_unlock() of its lock
  *
  * For who takes, locks and marks nothing that is there, and changes nothing
@@ -203,7 +203,7 @@ static inline bool kmq_queue_trylock(struct kmq_queue *queue)
  * its end: what has been claimed so far is off the queue, more may be claimed at
  * any moment.
  */
-static inline void kmq_queue_lock_beside(struct kmq_queue *queue)
+static inline void kmq_queue_lock_keep_window(struct kmq_queue *queue)
 {
 	lockdep_assert_not_held(&queue->qmgr->names);
 	mutex_lock(&queue->lock);
@@ -215,7 +215,7 @@ static inline void kmq_queue_lock_beside(struct kmq_queue *queue)
 static inline u32 kmq_queue_depth_now(struct kmq_queue *queue)
 {
 	if (unlikely(READ_ONCE(queue->window))) {
-		kmq_queue_lock_beside(queue);
+		kmq_queue_lock_keep_window(queue);
 		mutex_unlock(&queue->lock);
 	}
 	return READ_ONCE(queue->depth);
@@ -226,7 +226,7 @@ static inline void kmq_window_arrival_locked(struct kmq_queue *queue, u64 key,
 					     u32 count)
 {
 	if (unlikely(queue->window))
-		kmq_window_mind_locked(queue, key, count);
+		kmq_window_check_locked(queue, key, count);
 }
 
 void kmq_mark_arrival_below(struct kmq_queue *queue, u64 key);

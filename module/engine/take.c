@@ -13,8 +13,8 @@
 #include <linux/ktime.h>
 #include "engine/handle.h"
 #include "engine/mark.h"
-#include "engine/notify.h"
-#include "engine/own.h"
+#include "engine/signal.h"
+#include "engine/overlay.h"
 #include "engine/queue.h"
 #include "engine/take.h"
 #include "engine/uow.h"
@@ -267,7 +267,7 @@ static enum kmq_take_result kmq_take_first_locked(struct kmq_queue *queue,
 enum kmq_take_result kmq_take_choose_locked(struct kmq_queue *queue,
 					    struct kmq_take *take)
 {
-	bool own = kmq_own_any(take);
+	bool own = kmq_overlay_any(take);
 	enum kmq_take_result result;
 	u64 now;
 
@@ -276,12 +276,12 @@ enum kmq_take_result kmq_take_choose_locked(struct kmq_queue *queue,
 		return kmq_take_first_locked(queue, take);
 	now = ktime_get_ns();
 	if (own)
-		kmq_own_show(queue, take, now);
+		kmq_overlay_show(queue, take, now);
 	if (take->want.min_level)
 		kmq_queue_expire_until_locked(queue, now);
 	result = kmq_take_first_locked(queue, take);
 	if (own)
-		kmq_own_hide(queue, take);
+		kmq_overlay_hide(queue, take);
 	return result;
 }
 
@@ -429,7 +429,7 @@ static void kmq_take_keep(struct kmq_queue *queue, struct kmq_take *take)
 		return;
 	}
 	if (!take->plain)
-		kmq_queue_lock_beside(queue);
+		kmq_queue_lock_keep_window(queue);
 	for (i = 0; i < take->count; i++) {
 		struct kmq_msg *msg = take->msgs[i];
 

@@ -263,7 +263,7 @@ static void kmq_uow_commit_gets(struct kmq_unit *uow,
 	struct kmq_queue *queue = part->queue;
 
 	for (;;) {
-		kmq_queue_lock_beside(queue);
+		kmq_queue_lock_keep_window(queue);
 		kmq_window_take_over_locked(uow, part);
 		if (likely(kmq_uow_forget_gets(queue, &part->gets)))
 			return;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0
 /*
  * Waiters: who waits for which message, and how they sleep. Who is served when
- * one comes is in serve.c.
+ * one comes is in dispatch.c.
  *
  * The waiting protocol. The waiter's state is written under the lock of the
  * queue only; the sleeper reads it without:
@@ -167,14 +167,14 @@ void kmq_waiter_wake_locked(struct kmq_queue *queue, struct kmq_waiter *waiter,
 }
 
 /**
- * kmq_waiter_look_out - see if the waiter is served or cancelled soon
+ * kmq_waiter_spin - see if the waiter is served or cancelled soon
  * @waiter: a waiter that was added
  * @ns: how long
  *
  * kmq_waiter_sleep() must follow: this finds out nothing for the caller, but
  * spares him the sleep. Ends as soon as anything else is to run on the processor.
  */
-void kmq_waiter_look_out(const struct kmq_waiter *waiter, u32 ns)
+void kmq_waiter_spin(const struct kmq_waiter *waiter, u32 ns)
 {
 	u64 start = local_clock();
 
@@ -187,7 +187,7 @@ void kmq_waiter_look_out(const struct kmq_waiter *waiter, u32 ns)
 }
 
 /* Until somebody wakes us, or for so long. Return: false if it was too long. */
-static noinline bool kmq_waiter_doze(u64 deadline)
+static noinline bool kmq_waiter_schedule(u64 deadline)
 {
 	ktime_t expires = deadline;
 
@@ -220,7 +220,7 @@ int kmq_waiter_sleep(struct kmq_queue *queue, struct kmq_waiter *waiter,
 		}
 		if (deadline == KTIME_MAX) {
 			schedule();
-		} else if (!kmq_waiter_doze(deadline)) {
+		} else if (!kmq_waiter_schedule(deadline)) {
 			err = -ETIMEDOUT;
 			break;
 		}

@@ -217,7 +217,7 @@ void kmq_window_close(struct kmq_window *window)
 }
 
 /**
- * kmq_window_mind_locked - messages are coming to a queue that has a window
+ * kmq_window_check_locked - messages are coming to a queue that has a window
  * @queue: the queue, locked
  * @key: key of the first one, which is not in the store yet
  * @count: how many will count for the depth in addition
@@ -226,7 +226,7 @@ void kmq_window_close(struct kmq_window *window)
  * makes the queue full: whoever waits until it is not has to be told at once
  * when a message is got, and who looks whether it is does so without the lock.
  */
-void kmq_window_mind_locked(struct kmq_queue *queue, u64 key, u32 count)
+void kmq_window_check_locked(struct kmq_queue *queue, u64 key, u32 count)
 {
 	if (key < queue->window->last_key ||
 	    queue->depth + count >= queue->attrs.max_q_depth)
@@ -310,7 +310,7 @@ static void kmq_windows_collect_part(struct kmq_unit *uow,
 	if (withdraw)
 		kmq_queue_lock(queue);
 	else
-		kmq_queue_lock_beside(queue);
+		kmq_queue_lock_keep_window(queue);
 	count = part->claimed_count;
 	kmq_window_take_over_locked(uow, part);
 	has_window = kmq_window_is_of_locked(part);

@@ -28,11 +28,11 @@ struct page;
  * because kmq_queue_lock() does: it revokes the window, by setting a bit in the
  * word at one go with reading it, takes what has been claimed off the queue, and
  * forgets the rest. Inside of the lock a queue with a window looks like one whose
- * messages were got one by one. kmq_queue_lock_beside() only takes off what has
+ * messages were got one by one. kmq_queue_lock_keep_window() only takes off what has
  * been claimed; more may be claimed while it is held, as if by a get that has its
  * turn a moment later. That is right as long as the rest of the window stays
  * what a get would find, hence for those who look, and for those who add
- * something behind it: kmq_window_mind_locked() sees to the others.
+ * something behind it: kmq_window_check_locked() sees to the others.
  *
  * The word has the number of the window in its upper half, so that a claim for
  * one that is gone fails. What a program writes there otherwise makes it lose
@@ -108,7 +108,7 @@ u32 kmq_window_open_locked(struct kmq_window *window, struct kmq_msg **msgs,
 void kmq_window_close(struct kmq_window *window);
 void kmq_window_settle_locked(struct kmq_queue *queue);
 void kmq_window_revoke_locked(struct kmq_queue *queue);
-void kmq_window_mind_locked(struct kmq_queue *queue, u64 key, u32 count);
+void kmq_window_check_locked(struct kmq_queue *queue, u64 key, u32 count);
 u32 kmq_windows_claimed(struct kmq_conn *conn);
 
 bool kmq_window_is_of_locked(const struct kmq_uow_queue *part);

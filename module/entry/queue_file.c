@@ -16,7 +16,7 @@
 #include "common/limits.h"
 #include "common/user.h"
 #include "engine/account.h"
-#include "engine/notify.h"
+#include "engine/signal.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
 #include "entry/alternate.h"
@@ -270,7 +270,7 @@ static __poll_t kmq_queue_events(struct kmq_queue *queue,
 {
 	__poll_t mask = 0;
 
-	kmq_queue_lock_beside(queue);
+	kmq_queue_lock_keep_window(queue);
 	if (handle && handle->closed)
 		handle = NULL;
 	if (queue->deleted) {

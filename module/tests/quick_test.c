@@ -7,7 +7,7 @@
  */
 #include <linux/ktime.h>
 #include <linux/sched.h>
-#include "engine/notify.h"
+#include "engine/signal.h"
 #include "engine/search.h"
 #include "engine/store.h"
 #include "waiter.h"

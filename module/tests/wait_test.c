@@ -9,7 +9,7 @@
 #include <linux/kthread.h>
 #include <linux/ktime.h>
 #include "engine/mark.h"
-#include "engine/notify.h"
+#include "engine/signal.h"
 #include "engine/search.h"
 #include "engine/store.h"
 #include "waiter.h"

@@ -69,7 +69,7 @@ static u32 kmq_window_depth(struct kmq_window_case *c, bool beside)
 	u32 depth;
 
 	if (beside)
-		kmq_queue_lock_beside(c->queue);
+		kmq_queue_lock_keep_window(c->queue);
 	else
 		kmq_queue_lock(c->queue);
 	depth = c->queue->depth;

@@ -15,8 +15,8 @@
 #include <linux/poll.h>
 #include <linux/sched.h>
 #include "engine/handle.h"
-#include "engine/notify.h"
-#include "engine/own.h"
+#include "engine/signal.h"
+#include "engine/overlay.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
 #include "engine/search.h"
@@ -92,7 +92,7 @@ static bool kmq_waiter_signal(struct kmq_queue *queue,
 		want.flags |= KMQ_WANT_KEY;
 		want.token_key = offer->msg->key;
 	}
-	msg = kmq_own_peek_locked(queue, waiter->handle, &want);
+	msg = kmq_overlay_peek_locked(queue, waiter->handle, &want);
 	if (!msg || (removes && kmq_offer_is_posted(offer, msg)))
 		return false;
 	if (removes)

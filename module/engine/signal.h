@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0 */
-#ifndef KMQ_NOTIFY_H
-#define KMQ_NOTIFY_H
+#ifndef KMQ_SIGNAL_H
+#define KMQ_SIGNAL_H
 
 #include <linux/types.h>
 #include <linux/uidgid.h>
@@ -43,4 +43,4 @@ void kmq_signal_post_locked(struct kmq_signal *signal, u32 code);
 void kmq_signal_owns_locked(struct kmq_handle *handle);
 void kmq_signal_free(struct kmq_signal *signal);
 
-#endif /* KMQ_NOTIFY_H */
+#endif /* KMQ_SIGNAL_H */

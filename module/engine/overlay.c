@@ -1,48 +1,48 @@
 // SPDX-License-Identifier: GPL-2.0
 /*
- * Own messages: what one getter sees and the others do not, see own.h. Guarded by
+ * Own messages: what one getter sees and the others do not, see overlay.h. Guarded by
  * the lock of the queue.
  */
 #include <linux/ktime.h>
 #include <linux/sched.h>
 #include "engine/handle.h"
 #include "engine/mark.h"
-#include "engine/own.h"
+#include "engine/overlay.h"
 #include "engine/queue.h"
 #include "engine/search.h"
 #include "engine/take.h"
 #include "engine/uow.h"
 
 /**
- * kmq_own_any - is there anything that only a getter may see?
+ * kmq_overlay_any - is there anything that only a getter may see?
  * @take: its get
  */
-bool kmq_own_any(const struct kmq_take *take)
+bool kmq_overlay_any(const struct kmq_take *take)
 {
 	return !list_empty(&take->handle->locked) ||
 	       (take->own_puts && take->uow && !list_empty(&take->uow->puts));
 }
 
-static void kmq_own_add(struct kmq_queue *queue, struct kmq_msg *msg)
+static void kmq_overlay_add(struct kmq_queue *queue, struct kmq_msg *msg)
 {
 	kmq_store_add(&queue->store, msg);
 	kmq_mark_arrival(queue, msg->key);
 }
 
-static void kmq_own_show_locked(struct kmq_queue *queue,
-				struct kmq_handle *handle)
+static void kmq_overlay_show_locked(struct kmq_queue *queue,
+				    struct kmq_handle *handle)
 {
 	struct kmq_msg *msg;
 
 	list_for_each_entry(msg, &handle->locked, link) {
 		msg->was_locked = true;
-		kmq_own_add(queue, msg);
+		kmq_overlay_add(queue, msg);
 		cond_resched();
 	}
 }
 
-static void kmq_own_hide_locked(struct kmq_queue *queue,
-				struct kmq_handle *handle)
+static void kmq_overlay_hide_locked(struct kmq_queue *queue,
+				    struct kmq_handle *handle)
 {
 	struct kmq_msg *msg;
 
@@ -56,8 +56,8 @@ static void kmq_own_hide_locked(struct kmq_queue *queue,
 	}
 }
 
-static bool kmq_own_shows_put(const struct kmq_take *take,
-			      const struct kmq_msg *msg, u64 now)
+static bool kmq_overlay_shows_put(const struct kmq_take *take,
+				  const struct kmq_msg *msg, u64 now)
 {
 	if (take->own_persistent && !msg->persistent)
 		return false;
@@ -65,10 +65,10 @@ static bool kmq_own_shows_put(const struct kmq_take *take,
 	return !msg->expiry || !kmq_msg_expired(msg, now);
 }
 
-static void kmq_own_show_put(struct kmq_queue *queue, struct kmq_msg *msg)
+static void kmq_overlay_show_put(struct kmq_queue *queue, struct kmq_msg *msg)
 {
 	msg->own_put = true;
-	kmq_own_add(queue, msg);
+	kmq_overlay_add(queue, msg);
 }
 
 /*
@@ -76,8 +76,8 @@ static void kmq_own_show_put(struct kmq_queue *queue, struct kmq_msg *msg)
  * asks for nothing complete. Return: that one, in @first, or NULL if there is none;
  * false if it takes more.
  */
-static bool kmq_own_first_put(const struct kmq_take *take, u64 now,
-			      struct kmq_msg **first)
+static bool kmq_overlay_first_put(const struct kmq_take *take, u64 now,
+				  struct kmq_msg **first)
 {
 	struct kmq_msg *msg;
 
@@ -89,7 +89,7 @@ static bool kmq_own_first_put(const struct kmq_take *take, u64 now,
 			return false;
 		if ((!*first || msg->key < (*first)->key) &&
 		    msg->key >= take->want.from &&
-		    kmq_own_shows_put(take, msg, now) &&
+		    kmq_overlay_shows_put(take, msg, now) &&
 		    kmq_search_fits(&take->want, msg))
 			*first = msg;
 		cond_resched();
@@ -97,52 +97,52 @@ static bool kmq_own_first_put(const struct kmq_take *take, u64 now,
 	return true;
 }
 
-static void kmq_own_show_puts(struct kmq_queue *queue, struct kmq_take *take,
-			      u64 now)
+static void kmq_overlay_show_puts(struct kmq_queue *queue,
+				  struct kmq_take *take, u64 now)
 {
 	struct kmq_msg *msg;
 
-	if (kmq_own_first_put(take, now, &msg)) {
+	if (kmq_overlay_first_put(take, now, &msg)) {
 		if (msg)
-			kmq_own_show_put(queue, msg);
+			kmq_overlay_show_put(queue, msg);
 		return;
 	}
 	list_for_each_entry(msg, &take->uow->puts, link) {
-		if (kmq_own_shows_put(take, msg, now))
-			kmq_own_show_put(queue, msg);
+		if (kmq_overlay_shows_put(take, msg, now))
+			kmq_overlay_show_put(queue, msg);
 		cond_resched();
 	}
 }
 
 /**
- * kmq_own_show - show a getter what only it may see
+ * kmq_overlay_show - show a getter what only it may see
  * @queue: the queue, locked
  * @take: its get
  * @now: CLOCK_MONOTONIC, ns
  *
- * kmq_own_hide() must follow before anybody else is asked.
+ * kmq_overlay_hide() must follow before anybody else is asked.
  */
-void kmq_own_show(struct kmq_queue *queue, struct kmq_take *take, u64 now)
+void kmq_overlay_show(struct kmq_queue *queue, struct kmq_take *take, u64 now)
 {
 	queue->store.showing = true;
-	kmq_own_show_locked(queue, take->handle);
+	kmq_overlay_show_locked(queue, take->handle);
 	if (take->own_puts && take->uow)
-		kmq_own_show_puts(queue, take, now);
+		kmq_overlay_show_puts(queue, take, now);
 	queue->store.showing = false;
 }
 
 /**
- * kmq_own_hide - undo kmq_own_show() for what was not taken
+ * kmq_overlay_hide - undo kmq_overlay_show() for what was not taken
  * @queue: the queue, locked
  * @take: the get
  */
-void kmq_own_hide(struct kmq_queue *queue, struct kmq_take *take)
+void kmq_overlay_hide(struct kmq_queue *queue, struct kmq_take *take)
 {
 	struct kmq_group *group;
 	struct kmq_msg *msg;
 
 	queue->store.showing = true;
-	kmq_own_hide_locked(queue, take->handle);
+	kmq_overlay_hide_locked(queue, take->handle);
 	if (take->own_puts && take->uow) {
 		list_for_each_entry(msg, &take->uow->puts, link) {
 			cond_resched();
@@ -160,7 +160,7 @@ void kmq_own_hide(struct kmq_queue *queue, struct kmq_take *take)
 }
 
 /**
- * kmq_own_peek_locked - what would a get find that takes nothing
+ * kmq_overlay_peek_locked - what would a get find that takes nothing
  * @queue: the queue, locked
  * @handle: handle that would get; it sees what it has locked
  * @want: conditions
@@ -169,16 +169,16 @@ void kmq_own_hide(struct kmq_queue *queue, struct kmq_take *take)
  *
  * Return: the first candidate, which may be hidden again, or NULL.
  */
-struct kmq_msg *kmq_own_peek_locked(struct kmq_queue *queue,
-				    struct kmq_handle *handle,
-				    const struct kmq_search *want)
+struct kmq_msg *kmq_overlay_peek_locked(struct kmq_queue *queue,
+					struct kmq_handle *handle,
+					const struct kmq_search *want)
 {
 	u64 now = ktime_get_ns();
 	struct kmq_msg *msg;
 
 	lockdep_assert_held(&queue->lock);
 	queue->store.showing = true;
-	kmq_own_show_locked(queue, handle);
+	kmq_overlay_show_locked(queue, handle);
 	queue->store.showing = false;
 	if (want->min_level)
 		kmq_queue_expire_until_locked(queue, now);
@@ -188,7 +188,7 @@ struct kmq_msg *kmq_own_peek_locked(struct kmq_queue *queue,
 		kmq_queue_expire_locked(queue, msg);
 	}
 	queue->store.showing = true;
-	kmq_own_hide_locked(queue, handle);
+	kmq_overlay_hide_locked(queue, handle);
 	queue->store.showing = false;
 	return msg;
 }

@@ -5,7 +5,7 @@
  */
 #include <linux/mm.h>
 #include <linux/uaccess.h>
-#include "admin/census.h"
+#include "admin/display.h"
 #include "common/limits.h"
 #include "engine/qmgr.h"
 #include "entry/ioctl.h"
@@ -51,9 +51,9 @@ int kmq_ioctl_handles(struct kmq_handles *cmd, struct kmq_qmgr *qmgr, bool all)
 	infos = kvcalloc(cmd->count + 1, sizeof(*infos), GFP_KERNEL_ACCOUNT);
 	if (!infos)
 		return -ENOMEM;
-	err = kmq_census_handles(qmgr, cmd, infos, all) ?:
-	      kmq_entries_to_user(cmd->entries, cmd->stride, infos,
-				  sizeof(*infos), cmd->out_count);
+	err = kmq_display_handles(qmgr, cmd, infos, all)
+		      ?: kmq_entries_to_user(cmd->entries, cmd->stride, infos,
+					     sizeof(*infos), cmd->out_count);
 	kvfree(infos);
 	return err;
 }
@@ -75,9 +75,9 @@ int kmq_ioctl_conns(struct kmq_conns *cmd, struct kmq_qmgr *qmgr, bool all)
 	infos = kvcalloc(cmd->count + 1, sizeof(*infos), GFP_KERNEL_ACCOUNT);
 	if (!infos)
 		return -ENOMEM;
-	err = kmq_census_conns(qmgr, cmd, infos, all) ?:
-	      kmq_entries_to_user(cmd->entries, cmd->stride, infos,
-				  sizeof(*infos), cmd->out_count);
+	err = kmq_display_conns(qmgr, cmd, infos, all)
+		      ?: kmq_entries_to_user(cmd->entries, cmd->stride, infos,
+					     sizeof(*infos), cmd->out_count);
 	kvfree(infos);
 	return err;
 }

@@ -6,22 +6,23 @@
 #include <linux/delay.h>
 #include <linux/ktime.h>
 #include "engine/mark.h"
-#include "engine/notify.h"
+#include "engine/signal.h"
 #include "engine/search.h"
 #include "engine/store.h"
 #include "oracle.h"
 #include "waiter.h"
 
-static void kmq_serve_prepare(struct kmq_fix_waiter *w,
-			      struct kmq_handle *handle, bool remove, int level)
+static void kmq_dispatch_prepare(struct kmq_fix_waiter *w,
+				 struct kmq_handle *handle, bool remove,
+				 int level)
 {
 	kmq_fix_wait(w, handle, remove);
 	w->get.take.want.min_level = level;
 }
 
-static struct kmq_signal *kmq_serve_signal(struct kunit *test,
-					   struct kmq_handle *handle,
-					   int level, bool browse)
+static struct kmq_signal *kmq_dispatch_signal(struct kunit *test,
+					      struct kmq_handle *handle,
+					      int level, bool browse)
 {
 	struct kmq_signal *signal = kmq_signal_alloc(handle, 0);
 	struct kmq_search want = { .min_level = level };
@@ -37,7 +38,7 @@ static struct kmq_signal *kmq_serve_signal(struct kunit *test,
  * A segment stands in front of one at the same offset with which the logical
  * message would be complete: 1 (0-9), 2 (10-12) and 3 (10-19), 4 (20-29, last).
  */
-static void kmq_serve_put_segments(struct kunit *test, u64 deadline)
+static void kmq_dispatch_put_segments(struct kunit *test, u64 deadline)
 {
 	struct kmq_queue *queue = kmq_fix_of(test)->queues[0];
 
@@ -58,7 +59,7 @@ static void kmq_serve_put_segments(struct kunit *test, u64 deadline)
  * The same in a group: 1 is the first message, 2 and 3 both have number 2, but
  * only 3 ends the group.
  */
-static void kmq_serve_put_group(struct kunit *test, u64 deadline)
+static void kmq_dispatch_put_group(struct kunit *test, u64 deadline)
 {
 	struct kmq_queue *queue = kmq_fix_of(test)->queues[0];
 
@@ -73,7 +74,7 @@ static void kmq_serve_put_group(struct kunit *test, u64 deadline)
 }
 
 /* How message 2 makes way. */
-enum kmq_serve_way {
+enum kmq_dispatch_way {
 	KMQ_WAY_GOT,
 	KMQ_WAY_GOT_IN_UNIT,
 	KMQ_WAY_LOCKED,
@@ -82,8 +83,8 @@ enum kmq_serve_way {
 	KMQ_WAYS,
 };
 
-static void kmq_serve_make_way(struct kunit *test, struct kmq_handle *handle,
-			       enum kmq_serve_way way)
+static void kmq_dispatch_make_way(struct kunit *test, struct kmq_handle *handle,
+				  enum kmq_dispatch_way way)
 {
 	struct kmq_queue *queue = handle->queue;
 	struct kmq_fix_get get;
@@ -121,7 +122,7 @@ static void kmq_serve_make_way(struct kunit *test, struct kmq_handle *handle,
 	}
 }
 
-static u64 kmq_serve_deadline(enum kmq_serve_way way)
+static u64 kmq_dispatch_deadline(enum kmq_dispatch_way way)
 {
 	if (way == KMQ_WAY_MET)
 		return ktime_get_ns() + NSEC_PER_MSEC;
@@ -130,7 +131,7 @@ static u64 kmq_serve_deadline(enum kmq_serve_way way)
 }
 
 /* No sweep, as one is thought to come any moment. */
-static void kmq_serve_hold_sweep(struct kmq_queue *queue, bool hold)
+static void kmq_dispatch_hold_sweep(struct kmq_queue *queue, bool hold)
 {
 	mutex_lock(&queue->lock);
 	queue->sweep_due = hold;
@@ -138,7 +139,7 @@ static void kmq_serve_hold_sweep(struct kmq_queue *queue, bool hold)
 	mutex_unlock(&queue->lock);
 }
 
-static void kmq_serve_empty(struct kmq_handle *handle)
+static void kmq_dispatch_empty(struct kmq_handle *handle)
 {
 	mutex_lock(&handle->queue->lock);
 	kmq_handle_unlock_locked(handle);
@@ -147,9 +148,9 @@ static void kmq_serve_empty(struct kmq_handle *handle)
 }
 
 /* G-WAIT-9, G-SIG-3: whatever way the one in front goes. */
-static void kmq_serve_one_way(struct kunit *test, enum kmq_serve_way way,
-			      void (*fill)(struct kunit *test, u64 deadline),
-			      int level)
+static void kmq_dispatch_one_way(struct kunit *test, enum kmq_dispatch_way way,
+				 void (*fill)(struct kunit *test, u64 deadline),
+				 int level)
 {
 	struct kmq_handle *a = kmq_fix_open(test, 0, 0, KMQ_MAY_GET);
 	struct kmq_handle *b = kmq_fix_open(test, 1, 0, KMQ_MAY_GET);
@@ -161,10 +162,10 @@ static void kmq_serve_one_way(struct kunit *test, enum kmq_serve_way way,
 
 	KUNIT_ASSERT_NOT_NULL(test, w);
 	/* The get is to be the first that comes upon it. */
-	kmq_serve_hold_sweep(queue, way == KMQ_WAY_MET);
-	fill(test, kmq_serve_deadline(way));
+	kmq_dispatch_hold_sweep(queue, way == KMQ_WAY_MET);
+	fill(test, kmq_dispatch_deadline(way));
 	for (i = 0; i < 4; i++) {
-		kmq_serve_prepare(&w[i], a, i >= 2, level);
+		kmq_dispatch_prepare(&w[i], a, i >= 2, level);
 		if (i == 3) {
 			kmq_fix_id(w[i].id, 9);
 			w[i].get.take.want.flags = KMQ_WANT_GROUP_ID;
@@ -175,10 +176,10 @@ static void kmq_serve_one_way(struct kunit *test, enum kmq_serve_way way,
 					KMQ_TAKE_NONE);
 		kmq_fix_stand(&w[i]);
 	}
-	kmq_serve_signal(test, c, level, true);
+	kmq_dispatch_signal(test, c, level, true);
 	if (way == KMQ_WAY_MET)
 		msleep(20);
-	kmq_serve_make_way(test, b, way);
+	kmq_dispatch_make_way(test, b, way);
 	KUNIT_EXPECT_EQ(test, kmq_fix_given(&w[0]), 1);
 	KUNIT_EXPECT_EQ(test, kmq_fix_given(&w[1]), 1);
 	KUNIT_EXPECT_EQ(test, kmq_fix_given(&w[2]), 1);
@@ -188,9 +189,9 @@ static void kmq_serve_one_way(struct kunit *test, enum kmq_serve_way way,
 	KUNIT_EXPECT_EQ(test, queue->waiters.total, 1);
 	KUNIT_EXPECT_EQ(test, queue->store.askers, 1);
 	KUNIT_EXPECT_TRUE(test, list_empty(&queue->store.changed));
-	kmq_serve_hold_sweep(queue, false);
+	kmq_dispatch_hold_sweep(queue, false);
 	kmq_fix_leave(&w[3].waiter);
-	kmq_serve_empty(b);
+	kmq_dispatch_empty(b);
 }
 
 static const int kmq_ways[] = {
@@ -210,32 +211,32 @@ static void kmq_way_name(const int *way, char *name)
 
 KUNIT_ARRAY_PARAM(kmq_ways, kmq_ways, kmq_way_name);
 
-static void kmq_serve_segments(struct kunit *test)
+static void kmq_dispatch_segments(struct kunit *test)
 {
-	kmq_serve_one_way(test, *(const int *)test->param_value,
-			  kmq_serve_put_segments, KMQ_LEVEL_SEGMENTS);
+	kmq_dispatch_one_way(test, *(const int *)test->param_value,
+			     kmq_dispatch_put_segments, KMQ_LEVEL_SEGMENTS);
 }
 
-static void kmq_serve_group(struct kunit *test)
+static void kmq_dispatch_group(struct kunit *test)
 {
-	kmq_serve_one_way(test, *(const int *)test->param_value,
-			  kmq_serve_put_group, KMQ_LEVEL_GROUP);
+	kmq_dispatch_one_way(test, *(const int *)test->param_value,
+			     kmq_dispatch_put_group, KMQ_LEVEL_GROUP);
 }
 
 /* G-RAS-1: all of it, for a get that puts it together. */
-static void kmq_serve_whole(struct kunit *test)
+static void kmq_dispatch_whole(struct kunit *test)
 {
 	struct kmq_handle *a = kmq_fix_open(test, 0, 0, KMQ_MAY_GET);
 	struct kmq_handle *b = kmq_fix_open(test, 1, 0, KMQ_MAY_GET);
 	struct kmq_fix_waiter w;
 
-	kmq_serve_put_segments(test, 0);
-	kmq_serve_prepare(&w, a, true, KMQ_LEVEL_SEGMENTS);
+	kmq_dispatch_put_segments(test, 0);
+	kmq_dispatch_prepare(&w, a, true, KMQ_LEVEL_SEGMENTS);
 	w.get.take.want.flags = KMQ_WANT_WHOLE;
 	w.get.take.whole = true;
 	KUNIT_ASSERT_EQ(test, kmq_fix_try(&w.get), KMQ_TAKE_NONE);
 	kmq_fix_stand(&w);
-	kmq_serve_make_way(test, b, KMQ_WAY_GOT);
+	kmq_dispatch_make_way(test, b, KMQ_WAY_GOT);
 	/* Three messages are more than there is room for. */
 	KUNIT_EXPECT_EQ(test, w.waiter.state, KMQ_WAIT_RETRY);
 	KUNIT_EXPECT_EQ(test, w.get.take.needed, 3);
@@ -245,7 +246,7 @@ static void kmq_serve_whole(struct kunit *test)
  * A message behind the end of its group is a candidate when the group is complete;
  * that it goes to one does not keep the others from what became complete with it.
  */
-static void kmq_serve_stray(struct kunit *test)
+static void kmq_dispatch_stray(struct kunit *test)
 {
 	struct kmq_handle *a = kmq_fix_open(test, 0, 0, KMQ_MAY_GET);
 	struct kmq_queue *queue = a->queue;
@@ -253,16 +254,16 @@ static void kmq_serve_stray(struct kunit *test)
 
 	kmq_fix_put(test, queue, KMQ_SPEC(.id = 5, .group = 1, .seq = 7,
 					  .flags = MQMF_MSG_IN_GROUP));
-	kmq_serve_put_group(test, 0);
-	kmq_serve_prepare(&w[0], a, true, KMQ_LEVEL_GROUP);
+	kmq_dispatch_put_group(test, 0);
+	kmq_dispatch_prepare(&w[0], a, true, KMQ_LEVEL_GROUP);
 	kmq_fix_id(w[0].id, 5);
 	w[0].get.take.want.flags = KMQ_WANT_MSG_ID;
 	w[0].get.take.want.msg_id = w[0].id;
-	kmq_serve_prepare(&w[1], a, true, KMQ_LEVEL_GROUP);
+	kmq_dispatch_prepare(&w[1], a, true, KMQ_LEVEL_GROUP);
 	kmq_fix_stand(&w[0]);
 	kmq_fix_stand(&w[1]);
-	kmq_serve_make_way(test, kmq_fix_open(test, 1, 0, KMQ_MAY_GET),
-			   KMQ_WAY_GOT);
+	kmq_dispatch_make_way(test, kmq_fix_open(test, 1, 0, KMQ_MAY_GET),
+			      KMQ_WAY_GOT);
 	KUNIT_EXPECT_EQ(test, kmq_fix_given(&w[0]), 5);
 	KUNIT_EXPECT_EQ(test, kmq_fix_given(&w[1]), 1);
 	kmq_fix_leave(&w[1].waiter);
@@ -272,26 +273,26 @@ static void kmq_serve_stray(struct kunit *test)
  * G-MOD-4: complete only with a message that the getter itself has locked; the
  * one in front goes to somebody else.
  */
-static void kmq_serve_own_lock(struct kunit *test)
+static void kmq_dispatch_own_lock(struct kunit *test)
 {
 	struct kmq_handle *a = kmq_fix_open(test, 0, 0, KMQ_MAY_GET);
 	struct kmq_handle *b = kmq_fix_open(test, 1, 0, KMQ_MAY_GET);
 	struct kmq_fix_waiter w[2];
 	struct kmq_fix_get get;
 
-	kmq_serve_put_segments(test, 0);
+	kmq_dispatch_put_segments(test, 0);
 	/* a locks the first segment. */
 	kmq_fix_get_init(&get, a, false);
 	get.take.lock = true;
 	KUNIT_ASSERT_EQ(test, kmq_fix_try(&get), KMQ_TAKE_DONE);
 	kmq_take_finish(&get.take, true);
-	kmq_serve_prepare(&w[0], a, true, KMQ_LEVEL_SEGMENTS);
-	kmq_serve_prepare(&w[1], b, true, KMQ_LEVEL_SEGMENTS);
+	kmq_dispatch_prepare(&w[0], a, true, KMQ_LEVEL_SEGMENTS);
+	kmq_dispatch_prepare(&w[1], b, true, KMQ_LEVEL_SEGMENTS);
 	KUNIT_ASSERT_EQ(test, kmq_fix_try(&w[0].get), KMQ_TAKE_NONE);
 	kmq_fix_stand(&w[1]);
 	kmq_fix_stand(&w[0]);
-	kmq_serve_signal(test, a, KMQ_LEVEL_SEGMENTS, true);
-	kmq_serve_make_way(test, b, KMQ_WAY_GOT);
+	kmq_dispatch_signal(test, a, KMQ_LEVEL_SEGMENTS, true);
+	kmq_dispatch_make_way(test, b, KMQ_WAY_GOT);
 	KUNIT_EXPECT_EQ(test, kmq_fix_given(&w[0]), 1);
 	KUNIT_EXPECT_EQ(test, w[1].waiter.state, KMQ_WAITING);
 	KUNIT_EXPECT_EQ(test, a->signal_status, MQEC_MSG_ARRIVED);
@@ -302,7 +303,7 @@ static void kmq_serve_own_lock(struct kunit *test)
  * What a getter sees besides hides from it that others can have a group complete
  * once it has taken one of its messages.
  */
-static void kmq_serve_taken_among_own(struct kunit *test)
+static void kmq_dispatch_taken_among_own(struct kunit *test)
 {
 	struct kmq_handle *a = kmq_fix_open(test, 0, 0, KMQ_MAY_GET);
 	struct kmq_handle *b = kmq_fix_open(test, 1, 0, KMQ_MAY_GET);
@@ -318,16 +319,16 @@ static void kmq_serve_taken_among_own(struct kunit *test)
 	get.take.lock = true;
 	KUNIT_ASSERT_EQ(test, kmq_fix_try(&get), KMQ_TAKE_DONE);
 	kmq_take_finish(&get.take, true);
-	kmq_serve_put_group(test, 0);
-	kmq_serve_prepare(&w, b, true, KMQ_LEVEL_GROUP);
+	kmq_dispatch_put_group(test, 0);
+	kmq_dispatch_prepare(&w, b, true, KMQ_LEVEL_GROUP);
 	KUNIT_ASSERT_EQ(test, kmq_fix_try(&w.get), KMQ_TAKE_NONE);
 	kmq_fix_stand(&w);
-	kmq_serve_make_way(test, a, KMQ_WAY_GOT);
+	kmq_dispatch_make_way(test, a, KMQ_WAY_GOT);
 	KUNIT_EXPECT_EQ(test, kmq_fix_given(&w), 1);
 }
 
 /* G-SIG-6, G-SIG-7: a signal for each message that became complete, no more. */
-static void kmq_serve_signals(struct kunit *test)
+static void kmq_dispatch_signals(struct kunit *test)
 {
 	struct kmq_handle *h[3];
 	struct kmq_signal *named;
@@ -335,18 +336,18 @@ static void kmq_serve_signals(struct kunit *test)
 				   .flags = KMQ_WANT_SEQ, .seq = 2 };
 	int i;
 
-	kmq_serve_put_group(test, 0);
+	kmq_dispatch_put_group(test, 0);
 	for (i = 0; i < 3; i++)
 		h[i] = kmq_fix_open(test, i, 0, KMQ_MAY_GET);
-	kmq_serve_signal(test, h[0], KMQ_LEVEL_GROUP, false);
-	kmq_serve_signal(test, h[1], KMQ_LEVEL_GROUP, false);
+	kmq_dispatch_signal(test, h[0], KMQ_LEVEL_GROUP, false);
+	kmq_dispatch_signal(test, h[1], KMQ_LEVEL_GROUP, false);
 	named = kmq_signal_alloc(h[2], 0);
 	KUNIT_ASSERT_NOT_ERR_OR_NULL(test, named);
 	mutex_lock(&h[2]->queue->lock);
 	kmq_signal_set_locked(named, &want, false, false, 0);
 	mutex_unlock(&h[2]->queue->lock);
-	kmq_serve_make_way(test, kmq_fix_open(test, 0, 0, KMQ_MAY_GET),
-			   KMQ_WAY_GOT);
+	kmq_dispatch_make_way(test, kmq_fix_open(test, 0, 0, KMQ_MAY_GET),
+			      KMQ_WAY_GOT);
 	KUNIT_EXPECT_EQ(test, h[0]->signal_status, MQEC_MSG_ARRIVED);
 	/* The same message was signalled already. */
 	KUNIT_EXPECT_EQ(test, h[1]->signal_status, KMQ_SIGNAL_OUTSTANDING);
@@ -354,14 +355,14 @@ static void kmq_serve_signals(struct kunit *test)
 }
 
 /* M-EXP-3: no signal for a message that nobody can get any more. */
-static void kmq_serve_signal_expired(struct kunit *test)
+static void kmq_dispatch_signal_expired(struct kunit *test)
 {
 	struct kmq_handle *a = kmq_fix_open(test, 0, 0, KMQ_MAY_GET);
 	struct kmq_handle *b = kmq_fix_open(test, 1, 0, KMQ_MAY_GET);
 	struct kmq_fix *fix = kmq_fix_of(test);
 
-	kmq_serve_signal(test, a, 0, false);
-	kmq_serve_signal(test, b, KMQ_LEVEL_GROUP, true);
+	kmq_dispatch_signal(test, a, 0, false);
+	kmq_dispatch_signal(test, b, KMQ_LEVEL_GROUP, true);
 	kmq_fix_put_uow(test, fix->conns[2], fix->queues[0],
 			KMQ_SPEC(.id = 1, .deadline = 1));
 	kmq_fix_put_uow(test, fix->conns[2], fix->queues[0],
@@ -377,7 +378,7 @@ static void kmq_serve_signal_expired(struct kunit *test)
 }
 
 /* G-SIG-9: neither what it had locked nor what its connection had got. */
-static void kmq_serve_signal_closed(struct kunit *test)
+static void kmq_dispatch_signal_closed(struct kunit *test)
 {
 	struct kmq_handle *a = kmq_fix_open(test, 0, 0, KMQ_MAY_GET);
 	struct kmq_handle *b = kmq_fix_open(test, 0, 0, KMQ_MAY_GET);
@@ -390,8 +391,8 @@ static void kmq_serve_signal_closed(struct kunit *test)
 	get.take.lock = true;
 	KUNIT_ASSERT_EQ(test, kmq_fix_try(&get), KMQ_TAKE_DONE);
 	kmq_take_finish(&get.take, true);
-	kmq_serve_signal(test, a, 0, false);
-	kmq_serve_prepare(&w, b, true, 0);
+	kmq_dispatch_signal(test, a, 0, false);
+	kmq_dispatch_prepare(&w, b, true, 0);
 	kmq_fix_stand(&w);
 	mutex_lock(&a->conn->call);
 	kmq_handle_close(a);
@@ -402,17 +403,17 @@ static void kmq_serve_signal_closed(struct kunit *test)
 }
 
 /* A message that expires while somebody waits for what stands behind it. */
-static void kmq_serve_sweep_in_time(struct kunit *test)
+static void kmq_dispatch_sweep_in_time(struct kunit *test)
 {
 	struct kmq_handle *a = kmq_fix_open(test, 0, 0, KMQ_MAY_GET);
 	struct kmq_queue *queue = a->queue;
 	struct kmq_fix_waiter w;
 	unsigned long soon;
 
-	kmq_serve_put_group(test, ktime_get_ns() + NSEC_PER_SEC);
+	kmq_dispatch_put_group(test, ktime_get_ns() + NSEC_PER_SEC);
 	soon = jiffies + HZ + 2;
 	KUNIT_EXPECT_TRUE(test, time_after(queue->sweep_at, soon));
-	kmq_serve_prepare(&w, a, true, KMQ_LEVEL_GROUP);
+	kmq_dispatch_prepare(&w, a, true, KMQ_LEVEL_GROUP);
 	kmq_fix_stand(&w);
 	KUNIT_EXPECT_TRUE(test, time_before_eq(queue->sweep_at, soon));
 	while (w.waiter.state == KMQ_WAITING)
@@ -425,14 +426,14 @@ static void kmq_serve_sweep_in_time(struct kunit *test)
  * G-EXP-3: an expired message in the way is as good as gone for a get that does
  * not wait, too.
  */
-static void kmq_serve_expired_in_front(struct kunit *test)
+static void kmq_dispatch_expired_in_front(struct kunit *test)
 {
 	struct kmq_handle *a = kmq_fix_open(test, 0, 0, KMQ_MAY_GET);
 	struct kmq_fix_waiter w;
 
-	kmq_serve_put_group(test, ktime_get_ns() + NSEC_PER_MSEC);
+	kmq_dispatch_put_group(test, ktime_get_ns() + NSEC_PER_MSEC);
 	msleep(20);
-	kmq_serve_prepare(&w, a, true, KMQ_LEVEL_GROUP);
+	kmq_dispatch_prepare(&w, a, true, KMQ_LEVEL_GROUP);
 	KUNIT_ASSERT_EQ(test, kmq_fix_try(&w.get), KMQ_TAKE_DONE);
 	KUNIT_EXPECT_EQ(test, kmq_fix_number(w.get.take.msgs[0]->md.msg_id), 1);
 	kmq_take_finish(&w.get.take, true);
@@ -440,7 +441,7 @@ static void kmq_serve_expired_in_front(struct kunit *test)
 }
 
 /* G-MRK-6: a message only its locker sees is not passed over for its floor. */
-static void kmq_serve_floor_and_lock(struct kunit *test)
+static void kmq_dispatch_floor_and_lock(struct kunit *test)
 {
 	struct kmq_handle *a = kmq_fix_open(test, 0, 0, KMQ_MAY_BROWSE);
 	struct kmq_queue *queue = a->queue;
@@ -477,7 +478,7 @@ static void kmq_serve_floor_and_lock(struct kunit *test)
 }
 
 /* Old marks go one by one, whatever those who are served do meanwhile. */
-static void kmq_serve_marks_swept(struct kunit *test)
+static void kmq_dispatch_marks_swept(struct kunit *test)
 {
 	u32 may = KMQ_MAY_BROWSE | KMQ_CO_OP;
 	struct kmq_handle *a = kmq_fix_open(test, 0, 0, may);
@@ -498,7 +499,7 @@ static void kmq_serve_marks_swept(struct kunit *test)
 		kmq_take_finish(&get.take, true);
 	}
 	for (i = 0; i < 2; i++) {
-		kmq_serve_prepare(&w[i], b, false, 0);
+		kmq_dispatch_prepare(&w[i], b, false, 0);
 		w[i].get.take.want.flags = KMQ_WANT_UNMARKED |
 					   KMQ_WANT_NO_CO_OP;
 		w[i].get.take.want.unmarked_for = b;
@@ -552,7 +553,7 @@ static void kmq_crowd_join(struct kunit *test, struct kmq_crowd *crowd, int i)
 	struct kmq_queue *queue = handle->queue;
 	struct kmq_signal *signal = NULL;
 
-	kmq_serve_prepare(w, handle, i % 4 == 0, 0);
+	kmq_dispatch_prepare(w, handle, i % 4 == 0, 0);
 	w->get.verdict = KMQ_SHOW;
 	kmq_crowd_want(crowd, w);
 	w->waiter.state = KMQ_WAIT_CANCELED;
@@ -622,7 +623,7 @@ static int kmq_crowd_overlooked(struct kmq_crowd *crowd)
 	return n;
 }
 
-static void kmq_serve_crowd(struct kunit *test)
+static void kmq_dispatch_crowd(struct kunit *test)
 {
 	struct kmq_crowd *crowd = kunit_kzalloc(test, sizeof(*crowd),
 						GFP_KERNEL);
@@ -653,22 +654,21 @@ static void kmq_serve_crowd(struct kunit *test)
 	kmq_pop_show_all(&crowd->pop);
 }
 
-static struct kunit_case kmq_serve_cases[] = {
-	KUNIT_CASE_PARAM(kmq_serve_segments, kmq_ways_gen_params),
-	KUNIT_CASE_PARAM(kmq_serve_group, kmq_ways_gen_params),
-	KUNIT_CASE(kmq_serve_whole),
-	KUNIT_CASE(kmq_serve_stray),
-	KUNIT_CASE(kmq_serve_own_lock),
-	KUNIT_CASE(kmq_serve_taken_among_own),
-	KUNIT_CASE(kmq_serve_signals),
-	KUNIT_CASE(kmq_serve_signal_expired),
-	KUNIT_CASE(kmq_serve_signal_closed),
-	KUNIT_CASE(kmq_serve_sweep_in_time),
-	KUNIT_CASE(kmq_serve_expired_in_front),
-	KUNIT_CASE(kmq_serve_floor_and_lock),
-	KUNIT_CASE(kmq_serve_marks_swept),
-	KUNIT_CASE(kmq_serve_crowd),
-	{}
-};
+static struct kunit_case kmq_dispatch_cases[] = {
+	KUNIT_CASE_PARAM(kmq_dispatch_segments, kmq_ways_gen_params),
+	KUNIT_CASE_PARAM(kmq_dispatch_group, kmq_ways_gen_params),
+	KUNIT_CASE(kmq_dispatch_whole),
+	KUNIT_CASE(kmq_dispatch_stray),
+	KUNIT_CASE(kmq_dispatch_own_lock),
+	KUNIT_CASE(kmq_dispatch_taken_among_own),
+	KUNIT_CASE(kmq_dispatch_signals),
+	KUNIT_CASE(kmq_dispatch_signal_expired),
+	KUNIT_CASE(kmq_dispatch_signal_closed),
+	KUNIT_CASE(kmq_dispatch_sweep_in_time),
+	KUNIT_CASE(kmq_dispatch_expired_in_front),
+	KUNIT_CASE(kmq_dispatch_floor_and_lock),
+	KUNIT_CASE(kmq_dispatch_marks_swept),
+	KUNIT_CASE(kmq_dispatch_crowd),
+	{}};
 
-KMQ_SUITE(kmq_serve, kmq_serve_cases);
+KMQ_SUITE(kmq_dispatch, kmq_dispatch_cases);

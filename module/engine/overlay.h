@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0 */
-#ifndef KMQ_OWN_H
-#define KMQ_OWN_H
+#ifndef KMQ_OVERLAY_H
+#define KMQ_OVERLAY_H
 
 #include <linux/types.h>
 
@@ -19,11 +19,11 @@ struct kmq_take;
  * again. Nobody else is asked about them meanwhile.
  */
 
-bool kmq_own_any(const struct kmq_take *take);
-void kmq_own_show(struct kmq_queue *queue, struct kmq_take *take, u64 now);
-void kmq_own_hide(struct kmq_queue *queue, struct kmq_take *take);
-struct kmq_msg *kmq_own_peek_locked(struct kmq_queue *queue,
-				    struct kmq_handle *handle,
-				    const struct kmq_search *want);
+bool kmq_overlay_any(const struct kmq_take *take);
+void kmq_overlay_show(struct kmq_queue *queue, struct kmq_take *take, u64 now);
+void kmq_overlay_hide(struct kmq_queue *queue, struct kmq_take *take);
+struct kmq_msg *kmq_overlay_peek_locked(struct kmq_queue *queue,
+					struct kmq_handle *handle,
+					const struct kmq_search *want);
 
-#endif /* KMQ_OWN_H */
+#endif /* KMQ_OVERLAY_H */

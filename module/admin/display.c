@@ -17,28 +17,28 @@
 #include <linux/string.h>
 #include <linux/uidgid.h>
 #include "admin/admin.h"
-#include "admin/census.h"
+#include "admin/display.h"
 #include "engine/conn.h"
 #include "engine/context.h"
 #include "engine/handle.h"
-#include "engine/notify.h"
+#include "engine/signal.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
 
 /* The effective user when the connection was made. */
-static kuid_t kmq_census_user(const struct kmq_conn *conn)
+static kuid_t kmq_display_user(const struct kmq_conn *conn)
 {
 	return make_kuid(&init_user_ns, conn->context->c.uid);
 }
 
-static bool kmq_census_shows(const struct kmq_conn *conn, bool all)
+static bool kmq_display_shows(const struct kmq_conn *conn, bool all)
 {
 	return !kmq_conn_is_broken(conn) &&
-	       (all || uid_eq(kmq_census_user(conn), current_euid()));
+	       (all || uid_eq(kmq_display_user(conn), current_euid()));
 }
 
-static void kmq_census_handle(struct kmq_handle_info *info,
-			      const struct kmq_handle *handle)
+static void kmq_display_handle(struct kmq_handle_info *info,
+			       const struct kmq_handle *handle)
 {
 	const struct kmq_queue *queue = handle->queue;
 	const struct kmq_conn *conn = handle->conn;
@@ -52,7 +52,7 @@ static void kmq_census_handle(struct kmq_handle_info *info,
 	info->options = handle->options;
 	info->pid = pid_vnr(conn->owner->pid);
 	info->tid = pid_vnr(conn->thread);
-	info->uid = from_kuid_munged(current_user_ns(), kmq_census_user(conn));
+	info->uid = from_kuid_munged(current_user_ns(), kmq_display_user(conn));
 	info->appl_type = conn->context->c.appl_type;
 	memcpy(info->appl_name, conn->context->c.appl_name,
 	       sizeof(info->appl_name));
@@ -67,17 +67,17 @@ static void kmq_census_handle(struct kmq_handle_info *info,
 }
 
 /* So many are looked at before others get the lock of the queue. */
-#define KMQ_CENSUS_STEP	64
+#define KMQ_DISPLAY_STEP 64
 
 /**
- * struct kmq_census - a listing of handles
+ * struct kmq_display - a listing of handles
  * @cmd: the command
  * @infos: room for cmd->count entries
  * @all: not only those of the caller's user
  * @after: number of the last handle that was looked at
  * @full: there are more than there is room for
  */
-struct kmq_census {
+struct kmq_display {
 	struct kmq_handles *cmd;
 	struct kmq_handle_info *infos;
 	bool all;
@@ -86,42 +86,43 @@ struct kmq_census {
 };
 
 /* The next handles of a queue; false if there are no more. */
-static bool kmq_census_some(struct kmq_queue *queue, struct kmq_census *census)
+static bool kmq_display_some(struct kmq_queue *queue,
+			     struct kmq_display *display)
 {
-	struct kmq_handles *cmd = census->cmd;
+	struct kmq_handles *cmd = display->cmd;
 	const struct kmq_handle *handle;
-	int left = KMQ_CENSUS_STEP;
+	int left = KMQ_DISPLAY_STEP;
 
-	kmq_queue_lock_beside(queue);
-	handle = kmq_handle_behind_locked(queue, census->after);
+	kmq_queue_lock_keep_window(queue);
+	handle = kmq_handle_behind_locked(queue, display->after);
 	for (; handle && left; left--) {
-		bool shows = kmq_census_shows(handle->conn, census->all);
+		bool shows = kmq_display_shows(handle->conn, display->all);
 
-		census->full = shows && cmd->out_count == cmd->count;
-		if (census->full)
+		display->full = shows && cmd->out_count == cmd->count;
+		if (display->full)
 			break;
 		if (shows)
-			kmq_census_handle(&census->infos[cmd->out_count++],
-					  handle);
-		census->after = handle->number;
+			kmq_display_handle(&display->infos[cmd->out_count++],
+					   handle);
+		display->after = handle->number;
 		handle = kmq_handle_of_node(rb_next(&handle->queue_node));
 	}
 	mutex_unlock(&queue->lock);
-	return handle && !census->full;
+	return handle && !display->full;
 }
 
 /* Where a listing goes on: the queue it had come to may be gone. */
-static struct kmq_queue *kmq_census_start(struct kmq_qmgr *qmgr,
-					  struct kmq_census *census)
+static struct kmq_queue *kmq_display_start(struct kmq_qmgr *qmgr,
+					   struct kmq_display *display)
 {
-	const struct kmq_handles *cmd = census->cmd;
+	const struct kmq_handles *cmd = display->cmd;
 	struct kmq_queue *queue = NULL;
 
 	down_read(&qmgr->names);
 	if (cmd->after[0] != ' ')
 		queue = kmq_qmgr_find_locked(qmgr, cmd->after);
 	if (queue)
-		census->after = cmd->after_number;
+		display->after = cmd->after_number;
 	else
 		queue = kmq_qmgr_next_locked(qmgr, cmd->after);
 	if (queue)
@@ -131,7 +132,7 @@ static struct kmq_queue *kmq_census_start(struct kmq_qmgr *qmgr,
 }
 
 /**
- * kmq_census_handles - list open handles
+ * kmq_display_handles - list open handles
  * @qmgr: queue manager
  * @cmd: the command, names padded; out_count and out_more are set
  * @infos: room for cmd->count entries, all bytes zero
@@ -139,34 +140,34 @@ static struct kmq_queue *kmq_census_start(struct kmq_qmgr *qmgr,
  *
  * Return: 0, or -EINTR if the caller is killed meanwhile.
  */
-int kmq_census_handles(struct kmq_qmgr *qmgr, struct kmq_handles *cmd,
-		       struct kmq_handle_info *infos, bool all)
+int kmq_display_handles(struct kmq_qmgr *qmgr, struct kmq_handles *cmd,
+			struct kmq_handle_info *infos, bool all)
 {
-	struct kmq_census census = { .cmd = cmd, .infos = infos, .all = all };
-	struct kmq_queue *queue = kmq_census_start(qmgr, &census);
+	struct kmq_display display = {.cmd = cmd, .infos = infos, .all = all};
+	struct kmq_queue *queue = kmq_display_start(qmgr, &display);
 
 	cmd->out_count = 0;
 	while (queue) {
 		bool more = kmq_admin_matches(cmd->pattern, queue->name) &&
-			    kmq_census_some(queue, &census);
+			    kmq_display_some(queue, &display);
 
-		if (census.full || fatal_signal_pending(current))
+		if (display.full || fatal_signal_pending(current))
 			break;
 		cond_resched();
 		if (more)
 			continue;
-		census.after = 0;
+		display.after = 0;
 		queue = kmq_qmgr_following(qmgr, queue);
 	}
-	cmd->out_more = census.full;
+	cmd->out_more = display.full;
 	if (!queue)
 		return 0;
 	kmq_queue_put(queue);
-	return census.full ? 0 : -EINTR;
+	return display.full ? 0 : -EINTR;
 }
 
 /* Which queue a call of the connection waits at, if one does. */
-static void kmq_census_wait(struct kmq_conn_info *info, struct kmq_conn *conn)
+static void kmq_display_wait(struct kmq_conn_info *info, struct kmq_conn *conn)
 {
 	const struct kmq_queue *queue;
 
@@ -180,7 +181,7 @@ static void kmq_census_wait(struct kmq_conn_info *info, struct kmq_conn *conn)
 	rcu_read_unlock();
 }
 
-static void kmq_census_conn(struct kmq_conn_info *info, struct kmq_conn *conn)
+static void kmq_display_conn(struct kmq_conn_info *info, struct kmq_conn *conn)
 {
 	const struct kmq_context *context = &conn->context->c;
 	u32 claimed;
@@ -189,14 +190,14 @@ static void kmq_census_conn(struct kmq_conn_info *info, struct kmq_conn *conn)
 	info->connect_time = conn->since;
 	info->pid = pid_vnr(conn->owner->pid);
 	info->tid = pid_vnr(conn->thread);
-	info->uid = from_kuid_munged(current_user_ns(), kmq_census_user(conn));
+	info->uid = from_kuid_munged(current_user_ns(), kmq_display_user(conn));
 	info->appl_type = context->appl_type;
 	memcpy(info->appl_name, context->appl_name, sizeof(info->appl_name));
 	if (READ_ONCE(conn->quiescing))
 		info->flags |= KMQ_CONN_QUIESCING;
 	if (conn->plain)
 		info->flags |= KMQ_CONN_PLAIN;
-	kmq_census_wait(info, conn);
+	kmq_display_wait(info, conn);
 	/* Of these a call that is under way may change one and not yet another. */
 	info->handle_count = data_race(conn->handle_count);
 	claimed = kmq_windows_claimed(conn);
@@ -211,7 +212,7 @@ static void kmq_census_conn(struct kmq_conn_info *info, struct kmq_conn *conn)
 }
 
 /**
- * kmq_census_conns - list connections
+ * kmq_display_conns - list connections
  * @qmgr: queue manager
  * @cmd: the command; out_count and out_more are set
  * @infos: room for cmd->count entries, all bytes zero
@@ -219,8 +220,8 @@ static void kmq_census_conn(struct kmq_conn_info *info, struct kmq_conn *conn)
  *
  * Return: 0, or -EINTR if the caller is killed meanwhile.
  */
-int kmq_census_conns(struct kmq_qmgr *qmgr, struct kmq_conns *cmd,
-		     struct kmq_conn_info *infos, bool all)
+int kmq_display_conns(struct kmq_qmgr *qmgr, struct kmq_conns *cmd,
+		      struct kmq_conn_info *infos, bool all)
 {
 	struct kmq_conn *conn = kmq_conn_after(qmgr, cmd->after);
 
@@ -228,10 +229,10 @@ int kmq_census_conns(struct kmq_qmgr *qmgr, struct kmq_conns *cmd,
 	while (conn) {
 		struct kmq_conn *was = conn;
 
-		if (kmq_census_shows(conn, all)) {
+		if (kmq_display_shows(conn, all)) {
 			if (cmd->out_count == cmd->count)
 				break;
-			kmq_census_conn(&infos[cmd->out_count++], conn);
+			kmq_display_conn(&infos[cmd->out_count++], conn);
 		}
 		if (fatal_signal_pending(current))
 			break;

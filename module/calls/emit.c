@@ -14,7 +14,7 @@
 #include <linux/time.h>
 #include "admin/resolve.h"
 #include "calls/event.h"
-#include "calls/post.h"
+#include "calls/emit.h"
 #include "calls/trigger.h"
 #include "calls/xmit.h"
 #include "common/mqi.h"
@@ -43,7 +43,7 @@ struct kmq_dlh {
 };
 
 /**
- * kmq_post_make - make a message of the queue manager's own
+ * kmq_emit_make - make a message of the queue manager's own
  * @qmgr: queue manager
  * @length: bytes of data, to be filled in at kmq_msg.data
  * @format: Format, 8 characters
@@ -53,7 +53,7 @@ struct kmq_dlh {
  *
  * Return: the message or NULL.
  */
-struct kmq_msg *kmq_post_make(struct kmq_qmgr *qmgr, u32 length,
+struct kmq_msg *kmq_emit_make(struct kmq_qmgr *qmgr, u32 length,
 			      const char *format)
 {
 	static const u8 blanks[KMQ_NAME_LEN] = {
@@ -87,7 +87,7 @@ free:
 }
 
 /* Can the queue take it? The queue is locked. */
-static u32 kmq_post_check(const struct kmq_queue *queue,
+static u32 kmq_emit_check(const struct kmq_queue *queue,
 			  const struct kmq_msg *msg)
 {
 	const struct kmq_queue_attrs *attrs = &queue->attrs;
@@ -106,7 +106,7 @@ static u32 kmq_post_check(const struct kmq_queue *queue,
 	return MQRC_NONE;
 }
 
-static void kmq_post_admit(struct kmq_queue *queue, struct kmq_msg *msg,
+static void kmq_emit_admit(struct kmq_queue *queue, struct kmq_msg *msg,
 			   struct kmq_uow_queue *part)
 {
 	kmq_queue_admit_locked(queue, msg, kmq_msg_priority(msg));
@@ -116,7 +116,7 @@ static void kmq_post_admit(struct kmq_queue *queue, struct kmq_msg *msg,
 }
 
 /* Place a message uncommitted. Return: 0, and it is the unit's; or why not. */
-static u32 kmq_post_place(struct kmq_queue *queue, struct kmq_msg *msg,
+static u32 kmq_emit_place(struct kmq_queue *queue, struct kmq_msg *msg,
 			  bool quiet, struct kmq_unit *unit)
 {
 	struct kmq_uow_queue *part = kmq_uow_join(unit, queue);
@@ -128,12 +128,12 @@ static u32 kmq_post_place(struct kmq_queue *queue, struct kmq_msg *msg,
 	kmq_queue_lock(queue);
 	if (msg->md.priority == MQPRI_PRIORITY_AS_Q_DEF)
 		msg->md.priority = queue->attrs.def_priority;
-	reason = kmq_post_check(queue, msg);
+	reason = kmq_emit_check(queue, msg);
 	if (!reason) {
 		if (unlikely(queue->watch) && !quiet)
 			due = kmq_watch_put_locked(queue, kmq_msg_priority(msg),
 						   1);
-		kmq_post_admit(queue, msg, part);
+		kmq_emit_admit(queue, msg, part);
 	}
 	mutex_unlock(&queue->lock);
 	if (!quiet)
@@ -144,7 +144,7 @@ static u32 kmq_post_place(struct kmq_queue *queue, struct kmq_msg *msg,
 }
 
 /* The message as it travels to another queue manager. */
-static struct kmq_msg *kmq_post_wrap(struct kmq_qmgr *qmgr,
+static struct kmq_msg *kmq_emit_wrap(struct kmq_qmgr *qmgr,
 				     const struct kmq_dest *dest,
 				     const struct kmq_msg *msg)
 {
@@ -176,21 +176,21 @@ static struct kmq_msg *kmq_post_wrap(struct kmq_qmgr *qmgr,
 	return travels;
 }
 
-static u32 kmq_post_remote(struct kmq_qmgr *qmgr, const struct kmq_dest *dest,
+static u32 kmq_emit_remote(struct kmq_qmgr *qmgr, const struct kmq_dest *dest,
 			   bool quiet, struct kmq_msg *msg,
 			   struct kmq_unit *unit)
 {
-	struct kmq_msg *travels = kmq_post_wrap(qmgr, dest, msg);
+	struct kmq_msg *travels = kmq_emit_wrap(qmgr, dest, msg);
 	u32 reason;
 
 	if (!travels)
 		return MQRC_STORAGE_NOT_AVAILABLE;
-	reason = kmq_post_place(dest->queue, travels, quiet, unit);
+	reason = kmq_emit_place(dest->queue, travels, quiet, unit);
 	kmq_msg_free(reason ? travels : msg);
 	return reason;
 }
 
-static u32 kmq_post_target(struct kmq_qmgr *qmgr,
+static u32 kmq_emit_target(struct kmq_qmgr *qmgr,
 			   const struct kmq_target *target, bool quiet,
 			   struct kmq_msg *msg, struct kmq_unit *unit)
 {
@@ -200,15 +200,16 @@ static u32 kmq_post_target(struct kmq_qmgr *qmgr,
 	if (!reason && kmq_dest_inhibited(&dest))
 		reason = MQRC_PUT_INHIBITED;
 	if (!reason)
-		reason = dest.remote ?
-			 kmq_post_remote(qmgr, &dest, quiet, msg, unit) :
-			 kmq_post_place(dest.queue, msg, quiet, unit);
+		reason =
+			dest.remote
+				? kmq_emit_remote(qmgr, &dest, quiet, msg, unit)
+				: kmq_emit_place(dest.queue, msg, quiet, unit);
 	kmq_dest_put(&dest);
 	return reason;
 }
 
 /**
- * kmq_post - put a message of the queue manager's own, uncommitted
+ * kmq_emit - put a message of the queue manager's own, uncommitted
  * @qmgr: queue manager
  * @to: destination
  * @msg: message, complete but for its place
@@ -218,7 +219,7 @@ static u32 kmq_post_target(struct kmq_qmgr *qmgr,
  * Return: 0, and the message is the unit's; or the reason why the destination
  * cannot take it, and it is still the caller's.
  */
-u32 kmq_post(struct kmq_qmgr *qmgr, const struct kmq_post_to *to,
+u32 kmq_emit(struct kmq_qmgr *qmgr, const struct kmq_emit_to *to,
 	     struct kmq_msg *msg, struct kmq_unit *unit)
 {
 	struct kmq_target target;
@@ -229,13 +230,13 @@ u32 kmq_post(struct kmq_qmgr *qmgr, const struct kmq_post_to *to,
 	if (to->putter && !kmq_dev_may_open(target.node, to->putter))
 		reason = MQRC_NOT_AUTHORIZED;
 	else
-		reason = kmq_post_target(qmgr, &target, to->quiet, msg, unit);
+		reason = kmq_emit_target(qmgr, &target, to->quiet, msg, unit);
 	kmq_queue_put(target.node);
 	return reason;
 }
 
-static void kmq_post_fill_dlh(const struct kmq_qmgr *qmgr, struct kmq_dlh *dlh,
-			      const struct kmq_post_to *to,
+static void kmq_emit_fill_dlh(const struct kmq_qmgr *qmgr, struct kmq_dlh *dlh,
+			      const struct kmq_emit_to *to,
 			      const struct kmq_msg *msg, u32 why)
 {
 	char text[32];
@@ -261,8 +262,8 @@ static void kmq_post_fill_dlh(const struct kmq_qmgr *qmgr, struct kmq_dlh *dlh,
 }
 
 /* P-REP-11, P-REP-14: the message again, behind a dead-letter header. */
-static struct kmq_msg *kmq_post_dead(const struct kmq_qmgr *qmgr,
-				     const struct kmq_post_to *to,
+static struct kmq_msg *kmq_emit_dead(const struct kmq_qmgr *qmgr,
+				     const struct kmq_emit_to *to,
 				     const struct kmq_msg *msg, u32 why)
 {
 	struct kmq_msg *dead;
@@ -288,13 +289,13 @@ static struct kmq_msg *kmq_post_dead(const struct kmq_qmgr *qmgr,
 		dead->member->offset = msg->member->offset;
 		dead->member->original_length = msg->member->original_length;
 	}
-	kmq_post_fill_dlh(qmgr, (struct kmq_dlh *)dead->data, to, msg, why);
+	kmq_emit_fill_dlh(qmgr, (struct kmq_dlh *)dead->data, to, msg, why);
 	kmq_msg_copy_data(dead, KMQ_DLH_LENGTH, msg, msg->length);
 	return dead;
 }
 
 /**
- * kmq_post_bury - put a message that has no place to go to the dead-letter queue
+ * kmq_emit_to_dlq - put a message that has no place to go to the dead-letter queue
  * @qmgr: queue manager
  * @to: destination that could not take it
  * @msg: message; a copy is put, it stays the caller's
@@ -303,12 +304,14 @@ static struct kmq_msg *kmq_post_dead(const struct kmq_qmgr *qmgr,
  *
  * Return: 0 if it lies on the dead-letter queue, else @why.
  */
-u32 kmq_post_bury(struct kmq_qmgr *qmgr, const struct kmq_post_to *to,
-		  struct kmq_msg *msg, u32 why, struct kmq_unit *unit)
+u32 kmq_emit_to_dlq(struct kmq_qmgr *qmgr, const struct kmq_emit_to *to,
+		    struct kmq_msg *msg, u32 why, struct kmq_unit *unit)
 {
 	u8 name[KMQ_NAME_LEN];
-	const struct kmq_post_to dead_letter_q = {
-		.q = name, .qmgr = qmgr->name, .quiet = to->quiet,
+	const struct kmq_emit_to dead_letter_q = {
+		.q = name,
+		.qmgr = qmgr->name,
+		.quiet = to->quiet,
 	};
 	struct kmq_msg *dead;
 
@@ -317,10 +320,10 @@ u32 kmq_post_bury(struct kmq_qmgr *qmgr, const struct kmq_post_to *to,
 	up_read(&qmgr->names);
 	if (name[0] == ' ')
 		return why;
-	dead = kmq_post_dead(qmgr, to, msg, why);
+	dead = kmq_emit_dead(qmgr, to, msg, why);
 	if (!dead)
 		return why;
-	if (!kmq_post(qmgr, &dead_letter_q, dead, unit))
+	if (!kmq_emit(qmgr, &dead_letter_q, dead, unit))
 		return MQRC_NONE;
 	kmq_msg_free(dead);
 	return why;

@@ -8,7 +8,7 @@
 #include "common/compat.h"
 #include "engine/account.h"
 #include "engine/handle.h"
-#include "engine/notify.h"
+#include "engine/signal.h"
 #include "engine/queue.h"
 
 static void kmq_signal_expired(struct work_struct *work)
@@ -17,7 +17,7 @@ static void kmq_signal_expired(struct work_struct *work)
 						 struct kmq_signal, timer);
 	struct kmq_queue *queue = signal->handle->queue;
 
-	kmq_queue_lock_beside(queue);
+	kmq_queue_lock_keep_window(queue);
 	if (signal->handle->signal == signal &&
 	    signal->handle->signal_status == KMQ_SIGNAL_OUTSTANDING)
 		kmq_signal_post_locked(signal, MQEC_WAIT_INTERVAL_EXPIRED);

@@ -17,8 +17,8 @@ kmq-entry-y := $(addprefix entry/, \
 kmq-calls-y := $(addprefix calls/, \
 	       call.o connect.o open.o put.o put_check.o put_plan.o put_group.o \
 	       put_make.o put_place.o put_follow.o cut.o put_room.o put_context.o get.o \
-	       get_again.o get_ahead.o get_wait.o get_check.o get_want.o \
-	       get_judge.o get_return.o inquire.o route.o xmit.o dynamic.o \
+	       get_window.o get_finish.o get_row.o get_wait.o get_check.o get_want.o \
+	       get_decide.o get_answer.o inquire.o route.o xmit.o dynamic.o \
 	       report.o emit.o trigger.o event.o)
 
 kmq-admin-y := $(addprefix admin/, \
@@ -28,7 +28,7 @@ kmq-admin-y := $(addprefix admin/, \
 kmq-engine-y := $(addprefix engine/, \
 		msg.o context.o store.o group.o item.o chain.o search.o mark.o \
 		queue.o run.o handle.o filing.o wait.o dispatch.o cancel.o \
-		signal.o take.o overlay.o uow.o conn.o qmgr.o object.o watch.o \
+		signal.o take.o take_end.o overlay.o uow.o conn.o qmgr.o object.o watch.o \
 		window.o account.o owner.o)
 
 # KUnit suites of module/tests/.  They are linked with the engine, and with
@@ -37,7 +37,7 @@ kmq-engine-y := $(addprefix engine/, \
 # objects of the two must not share a directory.
 kmq-tests-y := fixture.o waiter.o oracle.o conn_test.o msg_test.o store_test.o \
 	       group_test.o chain_test.o search_test.o take_test.o uow_test.o \
-	       wait_test.o quick_test.o dispatch_test.o qmgr_test.o attr_test.o \
+	       wait_test.o handover_test.o dispatch_test.o qmgr_test.o attr_test.o \
 	       put_group_test.o cut_test.o run_test.o window_test.o \
 	       filing_test.o locks_test.o
 kmq-logic-y := admin/attr.o calls/put_group.o calls/cut.o admin/relied.o

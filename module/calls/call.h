@@ -27,9 +27,8 @@ struct kmq_route;
  * specification, the choice of the reason, and the work by means of the engine.
  * It gets kernel structures only: the command, copied in, and an iov_iter for
  * message data. Return values: 0, the MQI result is in the command; or a
- * negative errno, nothing has happened. Puts come with functions of the entry layer
- * for the memory of the program, struct kmq_put_io; only gets like the last one of a
- * handle read and write user memory themselves, see struct kmq_get_again.
+ * negative errno, nothing has happened. Puts and gets come with functions of the
+ * entry layer for the memory of the program: struct kmq_put_io, kmq_get_run.deliver.
  */
 
 /**
@@ -182,27 +181,6 @@ static __always_inline void kmq_put_run_through(struct kmq_put_run *run,
 }
 
 /**
- * struct kmq_get_call - MQGET
- * @cmd: the command
- * @ext: GROUP part if the match options need it; out: parts named by
- *	@cmd->out_present
- * @data: the buffer
- * @handle: handle
- * @nonblocking: do not wait, whatever the options say
- * @publish: writes the command and @ext back to the program; called when they
- *	are complete and the message is still in hand. If it fails nothing has
- *	happened. May be NULL
- */
-struct kmq_get_call {
-	struct kmq_get *cmd;
-	struct kmq_md_ext *ext;
-	struct iov_iter data;
-	struct kmq_handle *handle;
-	bool nonblocking;
-	int (*publish)(struct kmq_get_call *call);
-};
-
-/**
  * struct kmq_attrs_call - MQINQ or MQSET
  * @cmd: the command
  * @qmgr: queue manager
@@ -282,52 +260,9 @@ int kmq_call_commit(struct kmq_conn *conn, struct kmq_uow *cmd);
 int kmq_call_backout(struct kmq_conn *conn, struct kmq_uow *cmd);
 int kmq_call_open(struct kmq_open_call *call);
 int kmq_call_close(struct kmq_handle *handle, struct kmq_close *cmd);
-/* Puts or gets that are made in one step, if they are like the one before. */
-#define KMQ_AGAIN_MAX	32
-
-/**
- * struct kmq_get_again - gets that may be like the last one of a handle
- * @handle: handle
- * @cmds: the commands
- * @count: how many, 1..KMQ_AGAIN_MAX
- * @user: where the first command came from, and where its output goes
- * @stride: distance from there to the next one
- * @whole: of a single get: the call that kmq_call_get() would be given; if set, the
- *	get may wait
- * @part: part of the unit of work, for the use of the calls layer
- * @msgs: messages, likewise
- * @last: group information that the gets before it leave, likewise
- * @ahead: room for it, likewise
- * @ordered: they change it, likewise
- * @window: out: number of the window whose messages these are, see
- *	kmq_call_get_ahead()
- * @over: the get has waited, and nothing is left to be done
- * @err: out: errno of the get that was not carried out, or 0
- */
-struct kmq_get_again {
-	struct kmq_handle *handle;
-	struct kmq_get *cmds;
-	u32 count;
-	void __user *user;
-	size_t stride;
-	struct kmq_get_call *(*whole)(struct kmq_get_again *again);
-	struct kmq_uow_queue *part;
-	struct kmq_msg *msgs[KMQ_AGAIN_MAX];
-	const struct kmq_retained *last;
-	struct kmq_retained ahead;
-	bool ordered;
-	u32 window;
-	bool over;
-	int err;
-};
-
 u32 kmq_call_put(struct kmq_put_run *run, const struct kmq_put_io *io,
 		 u32 count);
 int kmq_call_put_room(struct kmq_handle *handle, struct kmq_put_room *cmd);
-int kmq_call_get(struct kmq_get_call *call);
-void kmq_get_return_member(const struct kmq_msg *msg, struct kmq_md_ext *ext);
-u32 kmq_call_get_again(struct kmq_get_again *again);
-u32 kmq_call_get_ahead(struct kmq_get_again *again);
 int kmq_call_window(struct kmq_handle *handle, struct kmq_window_file *cmd);
 int kmq_call_signal_status(struct kmq_handle *handle,
 			   struct kmq_signal_status *cmd);

@@ -1,24 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0
 /*
- * MQGET: waiting (get.md section 10).
- *
- * A get that is like the last one of its handle waits as a quick waiter: it has
- * made up nothing but its place at the queue, and as a rule it is woken with its
- * message in hand and only has to copy it out. Should the message turn out to need
- * more, whoever serves it has the whole get made up on its behalf, and it goes on
- * as any get does that waits.
+ * MQGET, wait: a get that finds nothing sleeps until it has been served, or leaves a
+ * signal (get.md sections 10 and 11).
  */
 #include <linux/ktime.h>
-#include "calls/get.h"
-#include "common/compat.h"
-#include "engine/qmgr.h"
+#include "calls/get_decide.h"
+#include "calls/get_wait.h"
+#include "common/limits.h"
 #include "engine/queue.h"
+#include "engine/signal.h"
 
-/**
- * kmq_get_cancel_reason - why a wait has ended without a message
- * @waiter: waiter in state KMQ_WAIT_CANCELED
- */
-u32 kmq_get_cancel_reason(const struct kmq_waiter *waiter)
+/* Why a wait has ended without a message. */
+static u32 kmq_get_cancel_reason(const struct kmq_waiter *waiter)
 {
 	switch (waiter->cancel) {
 	case KMQ_CANCEL_INHIBITED:
@@ -49,145 +42,126 @@ static u64 kmq_get_deadline(struct kmq_get *cmd)
 	return min_t(u64, cmd->deadline, KTIME_MAX);
 }
 
-/**
- * kmq_get_waiter_set - among whom a get waits
- * @take: what it asks for
- */
-enum kmq_waiter_set kmq_get_waiter_set(const struct kmq_take *take)
+/* G-WAIT-4: a browse that locks is served like a removing get. */
+static bool kmq_get_only_looks(const struct kmq_take *take)
 {
-	/* G-WAIT-4: a browse that locks is served like a removing get. */
-	return take->remove || take->lock ? KMQ_WAIT_REMOVE : KMQ_WAIT_BROWSE;
+	return !take->mode.remove && !take->mode.lock;
 }
 
-/* Of kmq_get_wait(), which see; it is part of the wait of a quick waiter. */
-static __always_inline int
-__kmq_get_wait(struct kmq_handle *handle, struct kmq_get *cmd,
-	       struct kmq_waiter *waiter, enum kmq_waiter_set set)
+/**
+ * kmq_get_wait - wait until a message has been chosen and taken for a get
+ * @run: the get; its queue is locked, and is not locked afterwards
+ *
+ * Return: 0: the take has its verdict, with KMQ_REFUSE the run has the reason;
+ * -EAGAIN: look again; -EINTR.
+ */
+int kmq_get_wait(struct kmq_get_run *run)
 {
+	struct kmq_waiter *waiter = &run->waiter;
+	struct kmq_handle *handle = run->take.handle;
 	struct kmq_queue *queue = handle->queue;
-	u64 deadline = kmq_get_deadline(cmd);
-	bool broken;
-	int err = 0;
+	struct kmq_conn *conn = handle->conn;
+	u64 deadline = kmq_get_deadline(run->cmds);
+	int err;
 
+	run->take.decide = kmq_get_decide;
+	waiter->want = &run->take.want;
+	waiter->take = &run->take;
 	waiter->handle = handle;
 	waiter->task = current;
-	waiter->fail_if_quiescing = cmd->options & MQGMO_FAIL_IF_QUIESCING;
-	kmq_waiter_add_locked(queue, waiter, set);
+	waiter->fail_if_quiescing = run->plan->options & MQGMO_FAIL_IF_QUIESCING;
+	kmq_waiter_add_locked(queue, waiter, kmq_get_only_looks(&run->take) ?
+			      KMQ_WAIT_BROWSE : KMQ_WAIT_REMOVE);
 	/* Did the connection break just before? */
-	broken = !kmq_conn_wait_begin(handle->conn, queue);
-	if (unlikely(broken)) {
+	if (unlikely(!kmq_conn_wait_begin(conn, queue))) {
 		kmq_waiter_del_locked(queue, waiter);
 		waiter->cancel = KMQ_CANCEL_BROKEN;
 		waiter->state = KMQ_WAIT_CANCELED;
 	}
 	mutex_unlock(&queue->lock);
-	if (unlikely(handle->conn->spin))
-		kmq_waiter_spin(waiter, handle->conn->spin);
-	if (likely(!broken))
-		err = kmq_waiter_sleep(queue, waiter, deadline);
-	kmq_conn_wait_end(handle->conn);
-	return err;
-}
-
-/**
- * kmq_get_wait - wait at the queue
- * @handle: handle; its queue is locked, and is not locked afterwards
- * @cmd: the get
- * @waiter: waiter with its conditions, @take and @quick
- * @set: where it is to stand
- *
- * Return: as kmq_waiter_sleep().
- */
-int kmq_get_wait(struct kmq_handle *handle, struct kmq_get *cmd,
-		 struct kmq_waiter *waiter, enum kmq_waiter_set set)
-{
-	return __kmq_get_wait(handle, cmd, waiter, set);
-}
-
-/**
- * struct kmq_get_waiting - a get that waits as a quick waiter
- * @again: the get
- * @waiter: its place at the queue
- * @quick: what it can be given
- * @want: its conditions, if there are any
- * @call: the call, as far as it matters before the get is awake
- * @get: the whole get; nothing of it is valid until kmq_get_make_up()
- */
-struct kmq_get_waiting {
-	struct kmq_get_again *again;
-	struct kmq_waiter waiter;
-	struct kmq_quick quick;
-	struct kmq_search want;
-	struct kmq_get_call call;
-	struct kmq_getting get;
-};
-
-static const struct kmq_search kmq_want_any;
-
-/* Called by who serves the waiter. */
-static struct kmq_take *kmq_get_make_up(struct kmq_quick *quick)
-{
-	struct kmq_get_waiting *waiting =
-		container_of(quick, struct kmq_get_waiting, quick);
-
-	waiting->call.cmd = waiting->again->cmds;
-	waiting->call.handle = waiting->again->handle;
-	/* No marks, and the unit of work has been joined: it cannot fail. */
-	WARN_ON_ONCE(kmq_get_prepare(&waiting->get, &waiting->call));
-	kmq_get_want(&waiting->get);
-	return &waiting->get.take;
-}
-
-/* No message came, or one that is not plain. Return: a negative errno, or 0. */
-static int kmq_get_awake(struct kmq_get_waiting *waiting, int err)
-{
-	struct kmq_get_again *again = waiting->again;
-
-	if (err == -ETIMEDOUT)
-		return kmq_fail(again->cmds, MQRC_NO_MSG_AVAILABLE);
-	if (err)
+	if (unlikely(conn->spin))
+		kmq_waiter_spin(waiter, conn->spin);
+	err = kmq_waiter_sleep(queue, waiter, deadline);
+	kmq_conn_wait_end(conn);
+	if (likely(waiter->state == KMQ_WAIT_SERVED) || err == -EINTR)
 		return err;
-	if (waiting->waiter.state == KMQ_WAIT_CANCELED)
-		return kmq_fail(again->cmds,
-				kmq_get_cancel_reason(&waiting->waiter));
-	waiting->get.call = again->whole(again);
-	return kmq_get_complete(&waiting->get);
+	if (waiter->state == KMQ_WAIT_RETRY)
+		return -EAGAIN;
+	run->reason = err ? MQRC_NO_MSG_AVAILABLE :
+			    kmq_get_cancel_reason(waiter);
+	return 0;
 }
 
 /**
- * kmq_get_wait_again - wait for a message like the last one
- * @again: a get that passed all checks and found nothing; its queue is locked,
- *	and is not locked afterwards
- * @flags: KMQ_WANT_MSG_ID, KMQ_WANT_CORREL_ID: what it asks for
+ * kmq_get_prepare_signal - get what a signal needs, before anything is locked
+ * @run: a get with KMQ_GET_SIGNAL; it owns the signal until that is set
  *
- * Return: a plain message, TAKEN for the get; or NULL: the get is over, its command
- * has the result, or @again->err is its errno.
+ * Return: 0, 2071 or 2099.
  */
-struct kmq_msg *kmq_get_wait_again(struct kmq_get_again *again, u32 flags)
+u32 kmq_get_prepare_signal(struct kmq_get_run *run)
 {
-	struct kmq_handle *handle = again->handle;
-	struct kmq_get_waiting waiting kmq_uninit;
-	struct kmq_get *cmd = again->cmds;
-	int err;
+	struct kmq_signal *signal = kmq_signal_alloc(run->take.handle,
+						     run->cmds->signal1);
 
-	waiting.again = again;
-	waiting.waiter.want = &kmq_want_any;
-	if (flags) {
-		kmq_get_again_want(cmd, flags, &waiting.want);
-		waiting.waiter.want = &waiting.want;
+	run->signal = IS_ERR(signal) ? NULL : signal;
+	if (run->signal)
+		return MQRC_NONE;
+	return PTR_ERR(signal) == -ENOMEM ? MQRC_STORAGE_NOT_AVAILABLE :
+					    MQRC_SIGNAL1_ERROR;
+}
+
+/**
+ * kmq_get_set_signal - there is no message, so leave a signal (G-SIG-2)
+ * @run: the get; its queue is locked
+ *
+ * Return: 2070; 2102 if the queue or the user has too many.
+ */
+u32 kmq_get_set_signal(struct kmq_get_run *run)
+{
+	const struct kmq_get *cmd = run->cmds;
+	s64 interval = cmd->wait_interval;
+
+	if (!uid_valid(run->signal->payer) ||
+	    kmq_waiters_signals(&run->take.handle->queue->waiters) >=
+	    KMQ_MAX_SIGNALS)
+		return MQRC_RESOURCE_PROBLEM;
+	kmq_signal_set_locked(run->signal, &run->take.want,
+			      kmq_get_only_looks(&run->take),
+			      cmd->options & MQGMO_FAIL_IF_QUIESCING,
+			      interval == MQWI_UNLIMITED ? 0 : interval);
+	run->signal = NULL;
+	return MQRC_SIGNAL_REQUEST_ACCEPTED;
+}
+
+/**
+ * kmq_get_end_posted_signal - the next MQGET ends a signal that was posted
+ * @handle: handle; its queue is not locked
+ */
+void kmq_get_end_posted_signal(struct kmq_handle *handle)
+{
+	struct kmq_signal *signal = NULL;
+
+	kmq_queue_lock_keep_window(handle->queue);
+	if (handle->signal_status != KMQ_SIGNAL_OUTSTANDING) {
+		signal = handle->signal;
+		handle->signal = NULL;
+		handle->signal_status = KMQ_SIGNAL_NONE;
 	}
-	waiting.waiter.take = NULL;
-	waiting.waiter.quick = &waiting.quick;
-	waiting.quick.room = cmd->length;
-	waiting.quick.changes = handle->known_get.changes;
-	waiting.quick.part = again->part;
-	waiting.quick.prepare = kmq_get_make_up;
-	waiting.quick.msg = NULL;
-	err = __kmq_get_wait(handle, cmd, &waiting.waiter, KMQ_WAIT_REMOVE);
-	if (likely(waiting.quick.msg))
-		return waiting.quick.msg;
-	again->over = true;
-	again->err = kmq_get_awake(&waiting, err);
-	kmq_get_after(handle, cmd, again->err);
-	return NULL;
+	mutex_unlock(&handle->queue->lock);
+	if (signal)
+		kmq_signal_free(signal);
+}
+
+/**
+ * kmq_call_signal_status - read the signal of a handle (G-SIG-10)
+ * @handle: handle
+ * @cmd: the command
+ */
+int kmq_call_signal_status(struct kmq_handle *handle,
+			   struct kmq_signal_status *cmd)
+{
+	kmq_queue_lock_keep_window(handle->queue);
+	cmd->out_status = handle->signal_status;
+	mutex_unlock(&handle->queue->lock);
+	return kmq_ok(cmd);
 }

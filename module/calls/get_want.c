@@ -1,61 +1,58 @@
 // SPDX-License-Identifier: GPL-2.0
 /*
- * MQGET: from the options to the question the queue is asked (get.md sections 5
- * to 9).
+ * MQGET, choose: from the options to the question that the queue is asked (get.md
+ * sections 5 to 9).
  */
-#include "calls/get.h"
+#include "calls/get_want.h"
 #include "engine/queue.h"
 
-/* The conditions that match options put on a scanning get (G-MAT-1, G-MAT-2). */
-static void kmq_get_want_match(struct kmq_getting *get)
+/**
+ * kmq_get_want_fields - ask for group fields and token as a get has them (G-MAT-1)
+ * @run: the get
+ * @match: MQMO_*: for which of them
+ * @want: gets these conditions in addition
+ */
+void kmq_get_want_fields(const struct kmq_get_run *run, u32 match,
+			 struct kmq_search *want)
 {
-	const struct kmq_get *cmd = get->call->cmd;
-	const struct kmq_md_ext *ext = get->call->ext;
-	struct kmq_search *want = &get->take.want;
-	u32 match = get->match;
+	const struct kmq_md_ext *ext = &run->ext;
 
-	if (match & MQMO_MATCH_MSG_ID && !kmq_id_is_null(cmd->md.msg_id)) {
-		want->flags |= KMQ_WANT_MSG_ID;
-		want->msg_id = cmd->md.msg_id;
-	}
-	if (match & MQMO_MATCH_CORREL_ID && !kmq_id_is_null(cmd->md.correl_id)) {
-		want->flags |= KMQ_WANT_CORREL_ID;
-		want->correl_id = cmd->md.correl_id;
-	}
 	if (match & MQMO_MATCH_GROUP_ID && !kmq_id_is_null(ext->group_id)) {
 		want->flags |= KMQ_WANT_GROUP_ID;
 		want->group_id = ext->group_id;
 	}
-	if (match & MQMO_MATCH_MSG_SEQ_NUMBER && !get->logical) {
+	if (match & MQMO_MATCH_MSG_SEQ_NUMBER) {
 		want->flags |= KMQ_WANT_SEQ;
 		want->seq = ext->msg_seq_number;
 	}
-	if (match & MQMO_MATCH_OFFSET && !get->logical) {
+	if (match & MQMO_MATCH_OFFSET) {
 		want->flags |= KMQ_WANT_OFFSET;
 		want->offset = ext->offset;
 	}
 	if (match & MQMO_MATCH_MSG_TOKEN) {
 		want->flags |= KMQ_WANT_KEY;
-		want->token_key = kmq_token_key(cmd->token,
-						get->call->handle->queue->uid);
+		want->token_key = kmq_token_key(run->cmds->token,
+						run->take.handle->queue->uid);
 	}
 }
 
-/* The next item of the current group or message (G-ORD-5, G-ORD-6, M-SEG-11). */
-static void kmq_get_want_next(const struct kmq_retained *last,
-			      struct kmq_search *want)
+/**
+ * kmq_get_want_next - ask for the next item of a group or logical message
+ * @last: what the handle keeps of it
+ * @want: gets that in place of its conditions (G-ORD-5, G-ORD-6)
+ */
+void kmq_get_want_next(const struct kmq_retained *last, struct kmq_search *want)
 {
-	want->flags |= KMQ_WANT_GROUP_ID | KMQ_WANT_SEQ | KMQ_WANT_OFFSET;
+	want->flags = KMQ_WANT_GROUP_ID | KMQ_WANT_SEQ | KMQ_WANT_OFFSET;
 	want->group_id = last->group_id;
 	want->seq = last->in_msg ? last->seq : last->seq + 1;
 	want->offset = last->in_msg ? last->next_offset : 0;
-	want->need_flags = (last->in_group ? MQMF_MSG_IN_GROUP : 0) |
-			   (last->in_msg ? MQMF_SEGMENT : 0);
+	want->need_flags = last->in_group ? MQMF_MSG_IN_GROUP : 0;
 	if (last->in_msg) {
+		want->need_flags |= MQMF_SEGMENT;
 		want->flags |= KMQ_WANT_KIND;
 		want->report = last->report;
 	}
-	want->from = 0;
 }
 
 /* G-CPL-1..6, G-CPL-10 */
@@ -73,31 +70,13 @@ static void kmq_get_want_complete(u32 options, bool continuing, bool in_msg,
 	want->min_level = max_t(u32, want->min_level, KMQ_LEVEL_SEGMENTS);
 }
 
-/**
- * kmq_get_want_order - which place in a group or logical message a get is after
- * @options: MQGMO_*
- * @last: what the handle keeps of the group it is in
- * @continuing: it goes on with that one
- * @want: gets these conditions in addition
- */
-void kmq_get_want_order(u32 options, const struct kmq_retained *last,
-			bool continuing, struct kmq_search *want)
-{
-	if (continuing)
-		kmq_get_want_next(last, want);
-	else if (options & MQGMO_LOGICAL_ORDER)
-		want->flags |= KMQ_WANT_HEAD;
-	kmq_get_want_complete(options, continuing, continuing && last->in_msg,
-			      want);
-}
-
 /* G-MRK-6; with a token the mark is looked at when the message is known. */
-static void kmq_get_want_unmarked(struct kmq_getting *get)
+static void kmq_get_want_unmarked(struct kmq_get_run *run)
 {
-	struct kmq_handle *handle = get->call->handle;
-	struct kmq_search *want = &get->take.want;
+	struct kmq_handle *handle = run->take.handle;
+	struct kmq_search *want = &run->take.want;
 
-	if (!(get->call->cmd->options & MQGMO_UNMARKED_BROWSE_MSG) ||
+	if (!(run->cmds->options & MQGMO_UNMARKED_BROWSE_MSG) ||
 	    want->flags & KMQ_WANT_KEY)
 		return;
 	want->flags |= KMQ_WANT_UNMARKED;
@@ -106,39 +85,42 @@ static void kmq_get_want_unmarked(struct kmq_getting *get)
 		want->flags |= KMQ_WANT_NO_CO_OP;
 }
 
-/* What a scanning get looks for. */
-static void kmq_get_want_scan(struct kmq_getting *get)
+/* What a get looks for that does not go on with a group. */
+static void kmq_get_want_scan(struct kmq_get_run *run)
 {
-	const struct kmq_handle *handle = get->call->handle;
-	struct kmq_search *want = &get->take.want;
+	const struct kmq_handle *handle = run->take.handle;
+	struct kmq_search *want = &run->take.want;
+	bool logical = run->steps & KMQ_GET_LOGICAL;
+	u32 match = run->plan->match;
 
-	if (get->call->cmd->options & MQGMO_BROWSE_NEXT)
-		want->from = (get->logical ? handle->anchor :
-					     handle->cursor) + 1;
-	if (!get->continuing)
-		kmq_get_want_match(get);
-	kmq_get_want_order(get->call->cmd->options, kmq_get_retained(get),
-			   get->continuing, want);
-	kmq_get_want_unmarked(get);
-}
-
-/* The message under the cursor, whatever else was said (G-CUR, G-MAT-3). */
-static void kmq_get_want_cursor(struct kmq_getting *get)
-{
-	struct kmq_search *want = &get->take.want;
-
-	want->flags = KMQ_WANT_KEY;
-	want->token_key = get->call->handle->cursor;
+	if (run->plan->options & MQGMO_BROWSE_NEXT)
+		want->from = (logical ? handle->anchor : handle->cursor) + 1;
+	if (logical)
+		match &= ~(MQMO_MATCH_MSG_SEQ_NUMBER | MQMO_MATCH_OFFSET);
+	if (run->steps & KMQ_GET_MATCH)
+		kmq_get_want_fields(run, match, want);
+	kmq_get_want_unmarked(run);
 }
 
 /**
- * kmq_get_want - say which message a get is after
- * @get: the get, prepared
+ * kmq_get_want_particular - add what a get asks for besides identifiers
+ * @run: the get
  */
-void kmq_get_want(struct kmq_getting *get)
+void kmq_get_want_particular(struct kmq_get_run *run)
 {
-	if (get->cursor)
-		kmq_get_want_cursor(get);
+	struct kmq_search *want = &run->take.want;
+	bool continues = run->steps & KMQ_GET_CONTINUES;
+
+	if (run->steps & KMQ_GET_CURSOR) {
+		want->flags = KMQ_WANT_KEY;
+		want->token_key = run->take.handle->cursor;
+		return;
+	}
+	if (continues)
+		kmq_get_want_next(run->last, want);
 	else
-		kmq_get_want_scan(get);
+		kmq_get_want_scan(run);
+	if (run->steps & KMQ_GET_COMPLETE)
+		kmq_get_want_complete(run->plan->options, continues,
+				      continues && run->last->in_msg, want);
 }

@@ -49,7 +49,7 @@ static __always_inline void kmq_put_place_one(struct kmq_put_run *run,
 {
 	struct kmq_queue *queue = run->queue;
 
-	if (!run->part && queue->waiters.quick && kmq_put_pass(run, msg))
+	if (!run->part && queue->waiters.takers && kmq_put_pass(run, msg))
 		return;
 	kmq_put_admit(run, msg);
 	if (!run->part)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0
 /*
- * Serving: who among those who wait gets a message when it becomes available.
+ * Dispatch: who among those who wait gets a message when it becomes available.
  *
  * It does when it becomes visible: put, committed, backed out, unlocked, unmarked.
  * And it does when others come or go: with the last segment that was missing the
@@ -14,6 +14,7 @@
 #include <linux/ktime.h>
 #include <linux/poll.h>
 #include <linux/sched.h>
+#include "engine/choose.h"
 #include "engine/handle.h"
 #include "engine/signal.h"
 #include "engine/overlay.h"
@@ -102,31 +103,6 @@ static bool kmq_waiter_signal(struct kmq_queue *queue,
 	return true;
 }
 
-/* Can a quick waiter have a message as it is? */
-static __always_inline bool kmq_quick_takes(const struct kmq_queue *queue,
-					    const struct kmq_quick *quick,
-					    const struct kmq_msg *msg)
-{
-	return kmq_msg_is_plain(msg) && msg->length <= quick->room &&
-	       !queue->watch &&
-	       quick->changes == kmq_qmgr_changes(queue->qmgr);
-}
-
-/* Give a quick waiter the first message that suits it, if it can have it so. */
-static bool kmq_waiter_serve_quick(struct kmq_queue *queue,
-				   struct kmq_waiter *waiter)
-{
-	struct kmq_quick *quick = waiter->quick;
-	struct kmq_msg *msg = kmq_search_first(&queue->store, waiter->want);
-
-	if (!msg || !kmq_quick_takes(queue, quick, msg))
-		return false;
-	kmq_take_off_locked(queue, msg, quick->part);
-	queue->last_get_time = ktime_get_coarse_real_ns();
-	quick->msg = msg;
-	return true;
-}
-
 /* Carry out the get of a waiter. Return: false if it finds nothing. */
 static bool kmq_waiter_serve(struct kmq_queue *queue, struct kmq_waiter *waiter,
 			     struct kmq_offer *offer)
@@ -135,14 +111,8 @@ static bool kmq_waiter_serve(struct kmq_queue *queue, struct kmq_waiter *waiter,
 
 	if (!waiter->task)
 		return kmq_waiter_signal(queue, waiter, offer);
-	if (waiter->quick) {
-		if (kmq_waiter_serve_quick(queue, waiter)) {
-			kmq_waiter_wake_locked(queue, waiter, KMQ_WAIT_SERVED);
-			return true;
-		}
-		waiter->take = waiter->quick->prepare(waiter->quick);
-	}
-	switch (kmq_take_choose_locked(queue, waiter->take)) {
+	switch (kmq_take_choose_locked(queue, waiter->take,
+				       waiter->take->decide)) {
 	case KMQ_TAKE_NONE:
 		return false;
 	case KMQ_TAKE_ROOM:
@@ -376,10 +346,10 @@ void kmq_waiters_offer_locked(struct kmq_queue *queue, struct kmq_msg *msg)
 /**
  * kmq_waiters_pass_locked - hand a new message to the get that waits for it
  * @queue: the queue, locked
- * @msg: plain message that nobody else knows
+ * @msg: message that nobody else knows
  * @priority: its priority, 0..9
  *
- * If all who wait take any message as it is, the first of them gets this one
+ * If all who wait remove whatever comes, the first of them gets this one
  * without its ever being in the store. It counts as put and got.
  *
  * Return: the task to be woken with kmq_waiter_let_go(); or NULL: nothing has
@@ -390,19 +360,14 @@ struct task_struct *kmq_waiters_pass_locked(struct kmq_queue *queue,
 {
 	struct kmq_waiter_index *index = &queue->waiters.set[KMQ_WAIT_REMOVE];
 	struct kmq_waiter *waiter;
-	struct kmq_quick *quick;
 
 	lockdep_assert_held(&queue->lock);
 	/* Somebody else has a say, or something stands in front. */
-	if (queue->waiters.quick != queue->waiters.total || queue->store.count)
+	if (queue->waiters.takers != queue->waiters.total ||
+	    queue->store.count || queue->watch || msg->member)
 		return NULL;
 	waiter = list_first_entry_or_null(&index->any, struct kmq_waiter, link);
-	if (!waiter)
+	if (!waiter || !kmq_take_new_locked(queue, waiter->take, msg, priority))
 		return NULL;
-	quick = waiter->quick;
-	if (!kmq_quick_takes(queue, quick, msg))
-		return NULL;
-	kmq_queue_pass_locked(queue, msg, priority, quick->part);
-	quick->msg = msg;
 	return kmq_waiter_end_locked(queue, waiter, KMQ_WAIT_SERVED);
 }

@@ -13,33 +13,6 @@
 #include "engine/queue.h"
 
 /**
- * kmq_retained_follow - the group information that a message leaves which is got
- * @last: group information, from before it was got
- * @msg: the message
- * @logical: in logical order
- * @syncpoint: in the unit of work
- *
- * G-ORD-2; of puts see kmq_put_retain().
- */
-void kmq_retained_follow(struct kmq_retained *last, const struct kmq_msg *msg,
-			 bool logical, bool syncpoint)
-{
-	const struct kmq_member *member = msg->member;
-	u32 flags = msg->msg_flags;
-
-	last->logical = logical;
-	last->syncpoint = syncpoint;
-	last->report = kmq_msg_is_report(msg);
-	kmq_retained_set_flags(last, flags);
-	if (!member)
-		return;
-	memcpy(last->group_id, member->id, KMQ_ID_LEN);
-	last->seq = member->seq;
-	last->next_offset = (s64)member->offset +
-			    (flags & MQMF_SEGMENT ? kmq_segment_length(msg) : 0);
-}
-
-/**
  * kmq_handle_alloc - make a handle
  * @conn: connection
  * @queue: queue

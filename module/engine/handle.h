@@ -8,6 +8,7 @@
 #include <linux/types.h>
 #include "common/mqi.h"
 #include "engine/context.h"
+#include "engine/get_plan.h"
 #include "engine/msg.h"
 #include "engine/put_plan.h"
 
@@ -91,24 +92,6 @@ enum kmq_saved_state {
 #define KMQ_MAY_DELETE		BIT(11)
 
 /**
- * struct kmq_known_get - the last removing get of a handle that passed all checks
- * @valid: there is one
- * @changes: kmq_qmgr.changes before its checks
- * @options: MQGMO_*
- * @match_options: MQMO_*
- * @gmo_version: version of the MQGMO
- * @md_version: version of the MQMD
- */
-struct kmq_known_get {
-	bool valid;
-	u32 changes;
-	u32 options;
-	u32 match_options;
-	u16 gmo_version;
-	u16 md_version;
-};
-
-/**
  * struct kmq_handle - an open queue
  * @conn: connection, referenced
  * @queue: queue that messages are put to and got from, referenced
@@ -143,7 +126,7 @@ struct kmq_known_get {
  * @given: context that the program gave last, to be shared by the next message
  * @put_plans: what the checks of its last puts came to
  * @put_plan: the one used last
- * @known_get: what the next get need not be checked for
+ * @get_plans: what the checks of its last gets came to, the latest first
  * @saved: state of the saved context
  * @saved_context: context of the message got last, referenced
  * @saved_put_time: its put time
@@ -189,14 +172,12 @@ struct kmq_handle {
 	struct kmq_given_context given;
 	struct kmq_put_plan put_plans[KMQ_PUT_PLANS];
 	struct kmq_put_plan *put_plan;
-	struct kmq_known_get known_get;
+	struct kmq_get_plan get_plans[KMQ_GET_PLANS];
 	struct kmq_window *window;
 	struct kmq_signal *signal;
 	u32 signal_status;
 };
 
-void kmq_retained_follow(struct kmq_retained *last, const struct kmq_msg *msg,
-			 bool logical, bool syncpoint);
 struct kmq_handle *kmq_handle_alloc(struct kmq_conn *conn,
 				    struct kmq_queue *queue, u32 may);
 void kmq_handle_set_named(struct kmq_handle *handle, struct kmq_queue *named);

@@ -13,16 +13,6 @@
 #include "engine/take.h"
 #include "engine/uow.h"
 
-/**
- * kmq_overlay_any - is there anything that only a getter may see?
- * @take: its get
- */
-bool kmq_overlay_any(const struct kmq_take *take)
-{
-	return !list_empty(&take->handle->locked) ||
-	       (take->own_puts && take->uow && !list_empty(&take->uow->puts));
-}
-
 static void kmq_overlay_add(struct kmq_queue *queue, struct kmq_msg *msg)
 {
 	kmq_store_add(&queue->store, msg);
@@ -59,7 +49,7 @@ static void kmq_overlay_hide_locked(struct kmq_queue *queue,
 static bool kmq_overlay_shows_put(const struct kmq_take *take,
 				  const struct kmq_msg *msg, u64 now)
 {
-	if (take->own_persistent && !msg->persistent)
+	if (take->mode.own_persistent && !msg->persistent)
 		return false;
 	/* Uncommitted messages do not expire, but neither are they got. */
 	return !msg->expiry || !kmq_msg_expired(msg, now);
@@ -82,7 +72,7 @@ static bool kmq_overlay_first_put(const struct kmq_take *take, u64 now,
 	struct kmq_msg *msg;
 
 	*first = NULL;
-	if (take->want.min_level || take->whole)
+	if (take->want.min_level || take->mode.whole)
 		return false;
 	list_for_each_entry(msg, &take->uow->puts, link) {
 		if (msg->member)
@@ -126,7 +116,7 @@ void kmq_overlay_show(struct kmq_queue *queue, struct kmq_take *take, u64 now)
 {
 	queue->store.showing = true;
 	kmq_overlay_show_locked(queue, take->handle);
-	if (take->own_puts && take->uow)
+	if (take->mode.own_puts && take->uow)
 		kmq_overlay_show_puts(queue, take, now);
 	queue->store.showing = false;
 }
@@ -143,7 +133,7 @@ void kmq_overlay_hide(struct kmq_queue *queue, struct kmq_take *take)
 
 	queue->store.showing = true;
 	kmq_overlay_hide_locked(queue, take->handle);
-	if (take->own_puts && take->uow) {
+	if (take->mode.own_puts && take->uow) {
 		list_for_each_entry(msg, &take->uow->puts, link) {
 			cond_resched();
 			if (msg->state != KMQ_MSG_AVAILABLE)

@@ -3,12 +3,8 @@
 #define KMQ_OVERLAY_H
 
 #include <linux/types.h>
-
-struct kmq_handle;
-struct kmq_msg;
-struct kmq_queue;
-struct kmq_search;
-struct kmq_take;
+#include "engine/take.h"
+#include "engine/uow.h"
 
 /**
  * DOC: Own messages
@@ -19,7 +15,17 @@ struct kmq_take;
  * again. Nobody else is asked about them meanwhile.
  */
 
-bool kmq_overlay_any(const struct kmq_take *take);
+/**
+ * kmq_overlay_any - is there anything that only a getter may see?
+ * @take: its get
+ */
+static inline bool kmq_overlay_any(const struct kmq_take *take)
+{
+	return !list_empty(&take->handle->locked) ||
+	       (take->mode.own_puts && take->uow &&
+		!list_empty(&take->uow->puts));
+}
+
 void kmq_overlay_show(struct kmq_queue *queue, struct kmq_take *take, u64 now);
 void kmq_overlay_hide(struct kmq_queue *queue, struct kmq_take *take);
 struct kmq_msg *kmq_overlay_peek_locked(struct kmq_queue *queue,

@@ -71,15 +71,6 @@ void kmq_run_take_locked(struct kmq_queue *queue, struct kmq_msg **msgs,
 
 	lockdep_assert_held(&queue->lock);
 	kmq_store_del_run(&queue->store, msgs, count);
-	for (i = 0; i < count; i++) {
-		struct kmq_msg *msg = msgs[i];
-
-		msg->state = KMQ_MSG_TAKEN;
-		kmq_queue_uncount(queue, msg);
-		if (!syncpoint)
-			kmq_queue_uncharge(queue, msg);
-	}
-	queue->total_gets += count;
-	if (syncpoint)
-		queue->uncommitted_gets += count;
+	for (i = 0; i < count; i++)
+		kmq_queue_count_got(queue, msgs[i], syncpoint);
 }

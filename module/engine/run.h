@@ -3,6 +3,7 @@
 #define KMQ_RUN_H
 
 #include <linux/types.h>
+#include "engine/queue.h"
 
 struct kmq_msg;
 struct kmq_queue;
@@ -11,5 +12,54 @@ void kmq_run_admit_locked(struct kmq_queue *queue, struct kmq_msg **msgs,
 			  u32 count, int priority, bool pending);
 void kmq_run_take_locked(struct kmq_queue *queue, struct kmq_msg **msgs,
 			 u32 count, bool syncpoint);
+
+/* A message that has left the store counts as got. */
+static __always_inline void kmq_queue_count_got(struct kmq_queue *queue,
+						struct kmq_msg *msg,
+						bool syncpoint)
+{
+	msg->state = KMQ_MSG_TAKEN;
+	kmq_queue_uncount(queue, msg);
+	queue->total_gets++;
+	if (syncpoint)
+		queue->uncommitted_gets++;
+	else
+		kmq_queue_uncharge(queue, msg);
+}
+
+/**
+ * kmq_take_off_locked - take a message off the queue
+ * @queue: the queue, locked
+ * @msg: message in the store; TAKEN afterwards
+ * @syncpoint: it will be part of a unit of work
+ */
+static __always_inline void kmq_take_off_locked(struct kmq_queue *queue,
+						struct kmq_msg *msg,
+						bool syncpoint)
+{
+	kmq_store_del(&queue->store, msg);
+	/* It is being offered, or is the getter's own. */
+	if (unlikely(!list_empty(&msg->link))) {
+		list_del_init(&msg->link);
+		queue->locked -= msg->was_locked;
+		queue->uncommitted_puts -= msg->own_put;
+	}
+	kmq_queue_count_got(queue, msg, syncpoint);
+}
+
+/* Can a message be in a row that is to be got by the time @until? */
+static inline bool kmq_row_admits(const struct kmq_msg *msg, u64 until)
+{
+	return !msg->member && hlist_empty(&msg->marks) &&
+	       !kmq_msg_expired(msg, until);
+}
+
+/* The message with which such a row goes on, or NULL. */
+static inline struct kmq_msg *kmq_row_next(const struct kmq_msg *msg, u64 until)
+{
+	struct kmq_msg *next = kmq_store_plain_next(msg);
+
+	return next && kmq_row_admits(next, until) ? next : NULL;
+}
 
 #endif /* KMQ_RUN_H */

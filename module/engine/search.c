@@ -219,22 +219,21 @@ static struct kmq_msg *kmq_search_classed(const struct kmq_store *store,
 }
 
 /**
- * kmq_search_first - find the first candidate
+ * kmq_search_indexes - kmq_search_first(), by whatever index it takes
  * @store: the store
  * @want: conditions
  *
  * Return: the message with the smallest key, or NULL. It may have expired.
  */
-struct kmq_msg *kmq_search_first(struct kmq_store *store,
-				 const struct kmq_search *want)
+struct kmq_msg *kmq_search_indexes(struct kmq_store *store,
+				   const struct kmq_search *want)
 {
 	unsigned int rank = KMQ_PRIORITIES;
 	u32 classes = 0;
 	u64 from = want->from;
 	struct kmq_msg *msg;
 
-	if (likely(!want->flags && !want->need_flags && !want->min_level &&
-		   !from))
+	if (kmq_search_is_any(want))
 		return kmq_store_next(store, ~0U, 0);
 	/* Or who is complete now would be looked for where he was. */
 	if (want->min_level)

@@ -56,6 +56,12 @@ struct kmq_search {
 #define KMQ_WANT_KEYED	(KMQ_WANT_MSG_ID | KMQ_WANT_CORREL_ID | \
 			 KMQ_WANT_GROUP_ID | KMQ_WANT_KEY)
 
+/* Does any message meet the conditions? */
+static inline bool kmq_search_is_any(const struct kmq_search *want)
+{
+	return !(want->flags | want->min_level | want->need_flags | want->from);
+}
+
 /* Can a question of that kind be answered without much ado? */
 static inline bool kmq_store_is_ready(const struct kmq_store *store, u32 flags)
 {
@@ -63,12 +69,49 @@ static inline bool kmq_store_is_ready(const struct kmq_store *store, u32 flags)
 	       store->count <= KMQ_AT_ONCE;
 }
 
-struct kmq_msg *kmq_search_first(struct kmq_store *store,
-				 const struct kmq_search *want);
+/**
+ * kmq_search_prepare - do some of what has to be done before a search
+ * @store: the store
+ * @want: conditions
+ * @steps: how many irregular segments may be evaluated
+ *
+ * Return: true if nothing is left.
+ */
+static __always_inline bool kmq_search_prepare(struct kmq_store *store,
+					       const struct kmq_search *want,
+					       u32 steps)
+{
+	if (unlikely(!kmq_store_is_ready(store, want->flags)) &&
+	    !kmq_store_index_msg_ids(store, KMQ_AT_ONCE))
+		return false;
+	return likely(!want->min_level) || list_empty(&store->unsettled) ||
+	       kmq_groups_settle(store, steps);
+}
+
+struct kmq_msg *kmq_search_indexes(struct kmq_store *store,
+				   const struct kmq_search *want);
 bool kmq_search_complete(const struct kmq_search *want,
 			 const struct kmq_msg *msg);
 bool kmq_search_fits(const struct kmq_search *want, const struct kmq_msg *msg);
 bool kmq_search_accepts(struct kmq_store *store, const struct kmq_search *want,
 			struct kmq_msg *msg);
+
+/**
+ * kmq_search_first - find the first candidate
+ * @store: the store
+ * @want: conditions
+ *
+ * Return: the message with the smallest key, or NULL. It may have expired.
+ */
+static __always_inline struct kmq_msg *
+kmq_search_first(struct kmq_store *store, const struct kmq_search *want)
+{
+	/* Most stores use one class, and all of its messages are heads. */
+	if (store->filled & ~BIT(KMQ_CLASS_PLAIN) || want->from ||
+	    (want->flags & ~KMQ_WANT_HEAD) | want->min_level | want->need_flags)
+		return kmq_search_indexes(store, want);
+	return rb_entry_safe(store->order[KMQ_CLASS_PLAIN].first,
+			     struct kmq_msg, order_node);
+}
 
 #endif /* KMQ_SEARCH_H */

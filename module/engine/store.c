@@ -307,6 +307,10 @@ void kmq_store_del_run(struct kmq_store *store, struct kmq_msg **msgs,
 			kmq_store_del_msg_id(store, msg);
 		if (!kmq_id_is_null(msg->md.correl_id))
 			kmq_tree_del(&store->by_correl_id, &msg->correl_node);
+		if (msg->expiry) {
+			kmq_tree_del(&store->expiring, &msg->expiry->node);
+			store->expiring_count--;
+		}
 	}
 }
 

@@ -14,12 +14,15 @@ enum kmq_mark_kind { KMQ_MARK_HANDLE, KMQ_MARK_CO_OP, KMQ_MARK_KINDS };
 struct kmq_queue;
 struct kmq_uow_queue;
 
-/* What to do with the message found; decided by kmq_take.judge(). */
+/* What to do with the message found; decided by kmq_take.decide(). */
 enum kmq_verdict {
 	KMQ_REFUSE,	/* nothing; the get fails */
 	KMQ_SHOW,	/* return the data, change nothing on the queue */
 	KMQ_ACCEPT,	/* return the data and do what the get is for */
 };
+
+struct kmq_take;
+typedef enum kmq_verdict (*kmq_decide_t)(struct kmq_take *take);
 
 enum kmq_take_result {
 	KMQ_TAKE_NONE,	/* there is no candidate */
@@ -36,10 +39,11 @@ enum kmq_short_run {
 
 #define KMQ_TAKE_FEW	2
 
+/* Most messages of a row, see kmq_take_set_row(). */
+#define KMQ_ROW_MAX	32
+
 /**
- * struct kmq_take - a get, as far as the queue is concerned
- * @handle: handle that gets
- * @want: conditions
+ * struct kmq_take_mode - what a kind of get does
  * @remove: take messages off the queue; else browse
  * @lock: browse: lock what is returned
  * @whole: return the logical message (MQGMO_COMPLETE_MSG)
@@ -47,20 +51,38 @@ enum kmq_short_run {
  * @own_persistent: of these only the persistent ones (M-STO-8)
  * @release_locks: browse: a success ends the locks the handle had
  * @unmark: browse: a success takes the mark of that kind off
+ * @mark_shown: marks are set or taken off also with KMQ_SHOW
+ */
+struct kmq_take_mode {
+	bool remove;
+	bool lock;
+	bool whole;
+	bool own_puts;
+	bool own_persistent;
+	bool release_locks;
+	bool unmark[KMQ_MARK_KINDS];
+	bool mark_shown;
+};
+
+/**
+ * struct kmq_take - a get, as far as the queue is concerned
+ * @handle: handle that gets
+ * @want: conditions
+ * @mode: what it does
  * @mark: unused marks, for the kinds that the get sets
- * @mark_shown: marks are set or taken off also with KMQ_SHOW (G-MRK-2)
- * @judge: decides what to do with @msgs; called with the queue's lock held,
- *	perhaps by another task while the getter sleeps
+ * @decide: of a get that waits: decides what to do with @msgs; called with the
+ *	queue's lock held, by another task while the getter sleeps
  * @uow: where the messages go if they are got in a unit of work
  *
  * @verdict: decision
- * @syncpoint: set by judge(): the messages become part of the unit of work
+ * @syncpoint: set by decide(): the messages become part of the unit of work
  * @marked: the mark of that kind was used
  * @run: whether the logical message is whole
  * @segmented: the logical message has two or more segments
- * @plain: removed: one message without marks
- * @incomplete: @whole was asked for, but segments are missing; can be so only if
- *	@want names a certain message
+ * @row: @msgs are for one get each, see kmq_take_set_row()
+ * @had_marks: some of those that were removed had marks then
+ * @incomplete: a whole message was asked for, but segments are missing; can be so
+ *	only if @want names a certain message
  * @msgs: the messages, the first one first
  * @count: how many
  * @room: for how many @msgs has room
@@ -74,25 +96,19 @@ enum kmq_short_run {
 struct kmq_take {
 	struct kmq_handle *handle;
 	struct kmq_search want;
-	bool remove;
-	bool lock;
-	bool whole;
-	bool own_puts;
-	bool own_persistent;
-	bool release_locks;
-	bool unmark[KMQ_MARK_KINDS];
+	struct kmq_take_mode mode;
 	struct kmq_mark *mark[KMQ_MARK_KINDS];
-	bool mark_shown;
-	enum kmq_verdict (*judge)(struct kmq_take *take);
+	kmq_decide_t decide;
 	struct kmq_uow_queue *uow;
 
 	enum kmq_verdict verdict;
 	bool syncpoint;
 	bool marked[KMQ_MARK_KINDS];
-	bool segmented;
-	bool plain;
-	bool incomplete;
+	bool row;
 	enum kmq_short_run run;
+	bool segmented;
+	bool incomplete;
+	bool had_marks;
 	struct kmq_msg **msgs;
 	u32 count;
 	u32 room;
@@ -113,19 +129,39 @@ static inline void kmq_take_init(struct kmq_take *take,
 	take->uow = NULL;
 	take->verdict = KMQ_REFUSE;
 	take->syncpoint = false;
+	take->row = false;
 	memset(take->marked, 0, sizeof(take->marked));
 }
 
-enum kmq_take_result kmq_take_choose_locked(struct kmq_queue *queue,
-					    struct kmq_take *take);
-void kmq_take_off_locked(struct kmq_queue *queue, struct kmq_msg *msg,
-			 bool syncpoint);
-enum kmq_take_result kmq_take_try_locked(struct kmq_queue *queue,
-					 struct kmq_take *take);
+/**
+ * kmq_take_set_row - let a take have several messages, one for each get
+ * @take: the get
+ * @msgs: its message and the others; the array stays the caller's
+ * @count: how many
+ *
+ * From within decide(), if kmq_take_begins_row(), with what kmq_row_next() gives: all
+ * are taken at one go. Or afterwards, with what other takes of its kind have removed:
+ * all are finished at one go.
+ */
+static inline void kmq_take_set_row(struct kmq_take *take, struct kmq_msg **msgs,
+				    u32 count)
+{
+	take->msgs = msgs;
+	take->count = count;
+	take->row = true;
+}
+
+bool kmq_take_may_repeat(const struct kmq_take *take);
+bool kmq_take_begins_row(const struct kmq_take *take, u64 until);
+struct kmq_mark *kmq_take_find_mark(const struct kmq_take *take,
+				    enum kmq_mark_kind kind);
+enum kmq_take_result kmq_take_whole(struct kmq_queue *queue,
+				    struct kmq_take *take);
+void kmq_take_hold(struct kmq_queue *queue, struct kmq_take *take);
+void kmq_take_remove_many(struct kmq_queue *queue, struct kmq_take *take);
 int kmq_take_grow(struct kmq_take *take);
 int kmq_take_copy_out(const struct kmq_take *take, u32 length,
 		      struct iov_iter *to);
-void kmq_take_finish(struct kmq_take *take, bool ok);
 void kmq_take_free(struct kmq_take *take);
 
 #endif /* KMQ_TAKE_H */

@@ -47,10 +47,10 @@ void kmq_waiters_init(struct kmq_waiters *waiters)
 	}
 }
 
-/* Any message suits it, and it takes a plain one as it is. */
-static bool kmq_waiter_is_easy(const struct kmq_waiter *waiter)
+/* Of a waiter that any message suits: does it remove it? */
+static bool kmq_waiter_is_taker(const struct kmq_waiter *waiter)
 {
-	return waiter->quick && !waiter->want->flags;
+	return waiter->take && waiter->take->mode.remove;
 }
 
 /* Where a waiter is filed. */
@@ -65,8 +65,7 @@ static struct kmq_file *kmq_waiter_file(struct kmq_queue *queue,
 /**
  * kmq_waiter_add_locked - begin to wait
  * @queue: the queue, locked
- * @waiter: waiter with its conditions and its handle; a get has @task, and @take
- *	or @quick
+ * @waiter: waiter with its conditions and its handle; a get has @task and @take
  * @set: whether it removes or browses, waits or is a signal
  */
 void kmq_waiter_add_locked(struct kmq_queue *queue, struct kmq_waiter *waiter,
@@ -78,25 +77,18 @@ void kmq_waiter_add_locked(struct kmq_queue *queue, struct kmq_waiter *waiter,
 	waiter->set = set;
 	waiter->state = KMQ_WAITING;
 	waiter->file.ticket = ++queue->waiters.tickets;
-	if (kmq_waiter_is_easy(waiter)) {
-		list_add_tail(&waiter->link, &index->any);
-		queue->waiters.total++;
+	queue->waiters.total++;
+	if (likely(waiter->task))
 		queue->waiters.count++;
-		queue->waiters.quick++;
+	waiter->listed = kmq_search_is_any(waiter->want);
+	if (waiter->listed) {
+		queue->waiters.takers += kmq_waiter_is_taker(waiter);
+		list_add_tail(&waiter->link, &index->any);
 		return;
 	}
-	waiter->listed = kmq_filing_any(waiter);
 	waiter->specific = waiter->want->flags &
-			   (KMQ_WANT_MSG_ID | KMQ_WANT_CORREL_ID |
-			    KMQ_WANT_GROUP_ID | KMQ_WANT_SEQ |
-			    KMQ_WANT_OFFSET | KMQ_WANT_KEY);
-	if (waiter->listed)
-		list_add_tail(&waiter->link, &index->any);
-	else
-		kmq_file_add(kmq_waiter_file(queue, waiter), waiter);
-	queue->waiters.total++;
-	if (waiter->task)
-		queue->waiters.count++;
+			   (KMQ_WANT_KEYED | KMQ_WANT_SEQ | KMQ_WANT_OFFSET);
+	kmq_file_add(kmq_waiter_file(queue, waiter), waiter);
 	if (!waiter->want->min_level)
 		return;
 	queue->store.askers++;
@@ -113,18 +105,14 @@ void kmq_waiter_del_locked(struct kmq_queue *queue, struct kmq_waiter *waiter)
 {
 	lockdep_assert_held(&queue->lock);
 	queue->waiters.total--;
-	if (kmq_waiter_is_easy(waiter)) {
-		list_del(&waiter->link);
+	if (likely(waiter->task))
 		queue->waiters.count--;
-		queue->waiters.quick--;
+	if (waiter->listed) {
+		queue->waiters.takers -= kmq_waiter_is_taker(waiter);
+		list_del(&waiter->link);
 		return;
 	}
-	if (waiter->listed)
-		list_del(&waiter->link);
-	else
-		kmq_file_del(kmq_waiter_file(queue, waiter), waiter);
-	if (waiter->task)
-		queue->waiters.count--;
+	kmq_file_del(kmq_waiter_file(queue, waiter), waiter);
 	if (waiter->want->min_level)
 		queue->store.askers--;
 }

@@ -14,7 +14,6 @@ struct kmq_msg;
 struct kmq_queue;
 struct kmq_search;
 struct kmq_take;
-struct kmq_uow_queue;
 struct task_struct;
 
 /**
@@ -28,10 +27,6 @@ struct task_struct;
  *
  * A message finds those whom it suits by their conditions, see filing.h. Those whom
  * any message suits stand in a list, in the order in which they came.
- *
- * Most gets that wait take a message as it is. Such a *quick* waiter has not made
- * up what a get needs that does more: it is given the message alone, or has the
- * rest made up if the message turns out to need it.
  */
 enum kmq_waiter_state {
 	KMQ_WAITING,
@@ -77,7 +72,7 @@ struct kmq_waiter_index {
  * @tickets: number given to the last one
  * @count: gets that wait, signals not counted
  * @total: gets and signals
- * @quick: of these, quick ones that any message suits
+ * @takers: of these, gets that remove whatever comes
  * @offers: number of the last offer
  * @met: how many were asked whether a message suits them, for tests
  */
@@ -88,26 +83,7 @@ struct kmq_waiters {
 	u64 offers;
 	u32 count;
 	u32 total;
-	u32 quick;
-};
-
-/**
- * struct kmq_quick - a removing get that can be given a message as it is
- * @room: bytes of data it has room for
- * @changes: kmq_qmgr_changes() that it was checked at
- * @part: part of the unit of work the message goes to, or NULL
- * @prepare: makes up the get that a message needs which is not plain, or which
- *	comes when what was checked has changed; called with the queue's lock
- *	held, by another task while the getter sleeps. Allocates nothing
- * @msg: out: the message, TAKEN; NULL if the get that was made up has been
- *	carried out
- */
-struct kmq_quick {
-	u32 room;
-	u32 changes;
-	struct kmq_uow_queue *part;
-	struct kmq_take *(*prepare)(struct kmq_quick *quick);
-	struct kmq_msg *msg;
+	u32 takers;
 };
 
 /**
@@ -124,9 +100,7 @@ struct kmq_quick {
  * @owns: it is filed as one that sees messages of its own
  * @want: conditions
  * @handle: handle of the get or the signal
- * @take: the get to be carried out; NULL for a signal, and for a quick waiter as
- *	long as nobody needed it
- * @quick: NULL if it is not quick
+ * @take: the get to be carried out; NULL for a signal
  * @task: who sleeps; NULL for a signal
  * @state: enum kmq_waiter_state, written under the queue's lock
  * @cancel: enum kmq_cancel, with KMQ_WAIT_CANCELED
@@ -149,7 +123,6 @@ struct kmq_waiter {
 	const struct kmq_search *want;
 	struct kmq_handle *handle;
 	struct kmq_take *take;
-	struct kmq_quick *quick;
 	struct task_struct *task;
 	int state;
 	int cancel;

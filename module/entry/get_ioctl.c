@@ -1,117 +1,232 @@
 // SPDX-License-Identifier: GPL-2.0
 /*
- * KMQ_IOC_GET: what it has to do with user memory and files. The message itself is
- * the business of the calls layer.
+ * KMQ_IOC_GET and KMQ_IOC_GETV: what they have to do with user memory. The messages
+ * themselves are the business of the calls layer.
  */
-#include <linux/file.h>
-#include <linux/fs.h>
 #include <linux/uaccess.h>
-#include "calls/call.h"
+#include "calls/get.h"
+#include "calls/get_answer.h"
 #include "common/compat.h"
-#include "common/limits.h"
 #include "common/user.h"
-#include "engine/context.h"
-#include "engine/msg.h"
-#include "engine/qmgr.h"
 #include "engine/queue.h"
 #include "entry/ext.h"
-#include "entry/ioctl.h"
+#include "entry/get_ioctl.h"
 #include "entry/queue_file.h"
 
-#define KMQ_MATCH_GROUP	(MQMO_MATCH_GROUP_ID | MQMO_MATCH_MSG_SEQ_NUMBER | \
-			 MQMO_MATCH_OFFSET)
-
 /**
- * struct kmq_get_file_call - a get from user space
- * @again: the get, as one that may be like the last one
- * @call: the get, if it is not
- * @request: the command
- * @ext: parts of the descriptor
+ * struct kmq_user_run - gets from user space
+ * @user: where the first command came from, and where its answer goes
+ * @stride: distance from there to the next one
+ * @run: the gets
  */
-struct kmq_get_file_call {
-	struct kmq_get_again again;
-	struct kmq_get_call call;
-	struct kmq_request *request;
-	struct kmq_md_ext ext;
+struct kmq_user_run {
+	struct kmq_get __user *user;
+	size_t stride;
+	struct kmq_get_run run;
 };
 
-/* The descriptor has to reach the program before the message is gone for good. */
-static int kmq_get_publish(struct kmq_get_call *call)
+static noinline int kmq_get_user_copy(const struct kmq_get_run *run)
 {
-	struct kmq_get_file_call *get =
-		container_of(call, struct kmq_get_file_call, call);
-	struct kmq_request *request = get->request;
-	struct kmq_get *cmd = call->cmd;
+	struct iov_iter to kmq_uninit;
 
-	if (!cmd->ext)
-		cmd->out_present = 0;
-	else if (kmq_ext_copy_out(cmd->ext, &get->ext, cmd->out_present))
-		return -EFAULT;
-	request->published = true;
-	return kmq_copy_command_out(request, sizeof(*cmd));
+	kmq_data_iter(&to, ITER_DEST, run->cmds->data, run->cmds->length);
+	return kmq_get_copy(run, &to);
 }
 
-/* Everything about user memory for a get that is not like the last one. */
-static int kmq_get_open(struct kmq_get_file_call *get,
-			struct kmq_handle *handle, struct kmq_request *request)
+/* Parts of the descriptor of a message. Return: 0 or -EFAULT. */
+static noinline int kmq_get_user_parts(struct kmq_get_run *run,
+				       struct kmq_md_ext __user *ext,
+				       const struct kmq_msg *msg, u32 parts)
 {
-	struct kmq_get *cmd = &request->cmd.get;
+	const struct kmq_context_ref *context = msg->context;
 
-	if (cmd->match_options & KMQ_MATCH_GROUP && cmd->ext) {
-		if (kmq_ext_copy_in(&get->ext, cmd->ext, KMQ_MD_GROUP))
+	if (parts & KMQ_MD_GROUP) {
+		kmq_get_group_fields(run, msg);
+		if (kmq_words_to_user(ext, &run->ext,
+				      offsetof(struct kmq_md_ext, reply_q)))
 			return -EFAULT;
-	} else {
-		memset(&get->ext, 0, offsetof(struct kmq_md_ext, reply_q));
 	}
-	get->request = request;
-	get->call.cmd = cmd;
-	get->call.ext = &get->ext;
-	get->call.handle = handle;
-	get->call.nonblocking = false;
-	get->call.publish = kmq_get_publish;
-	kmq_data_iter(&get->call.data, ITER_DEST, cmd->data, cmd->length);
+	if (parts & KMQ_MD_REPLY &&
+	    kmq_words_to_user(ext->reply_q, msg->reply->q, 2 * KMQ_NAME_LEN))
+		return -EFAULT;
+	if (parts & KMQ_MD_DATE &&
+	    (kmq_words_to_user(ext->put_date, context->date, sizeof(u64)) ||
+	     kmq_words_to_user(ext->put_time, context->time, sizeof(u64))))
+		return -EFAULT;
+	if (parts & KMQ_MD_CONTEXT)
+		return kmq_words_to_user(&ext->context, &context->c,
+					 sizeof(context->c));
 	return 0;
 }
 
-/* G-WAIT-13: repeated, a call that a signal has ended must not wait longer. */
-static int kmq_get_close(const struct kmq_request *request, int err)
+/* The output of one get, straight from its message. Return: 0 or -EFAULT. */
+static __always_inline int kmq_get_user_answer(struct kmq_get_run *run, u32 index,
+					       struct kmq_get __user *user)
 {
-	u64 __user *deadline = request->user + offsetof(struct kmq_get, deadline);
+	const struct kmq_msg *msg = run->take.msgs[index];
+	struct kmq_get_answer answer;
 
-	if (unlikely(err == -EINTR) &&
-	    put_user(request->cmd.get.deadline, deadline))
+	kmq_get_answer(run, index, &answer);
+	if (answer.parts) {
+		void __user *ext = u64_to_user_ptr(run->cmds[index].ext);
+
+		if (!ext)
+			answer.parts = 0;
+		else if (kmq_get_user_parts(run, ext, msg, answer.parts))
+			return -EFAULT;
+	}
+	if (!user_write_access_begin(user, sizeof(*user)))
+		return -EFAULT;
+	unsafe_put_user(answer.comp_code, &user->out_comp_code, fault);
+	unsafe_put_user(answer.reason, &user->out_reason, fault);
+	kmq_token_put_user(user->token, msg, fault);
+	kmq_put_area(&user->md, &msg->md, sizeof(msg->md), fault);
+	unsafe_put_user(answer.expiry, &user->md.expiry, fault);
+	unsafe_put_user(msg->context->id, &user->ctx_id, fault);
+	unsafe_put_user(answer.put_time, &user->out_put_time, fault);
+	unsafe_put_user(answer.data_length, &user->out_data_length, fault);
+	unsafe_put_user(answer.returned_length, &user->out_returned_length,
+			fault);
+	unsafe_put_user(answer.parts, &user->out_present, fault);
+	unsafe_put_user(answer.flags, &user->out_flags, fault);
+	unsafe_put_user(answer.backout_count, &user->out_backout_count, fault);
+	unsafe_put_user(answer.msg_flags, &user->out_msg_flags, fault);
+	user_write_access_end();
+	return 0;
+
+fault:
+	user_write_access_end();
+	return -EFAULT;
+}
+
+/* Data and answer of one get. Return: as kmq_get_run.deliver. */
+static __always_inline int kmq_get_user_deliver_one(struct kmq_get_run *run,
+						    u32 index)
+{
+	struct kmq_user_run *from = container_of(run, struct kmq_user_run, run);
+	int err;
+
+	if (index || likely(kmq_get_is_verbatim(run)))
+		err = kmq_msg_copy_user(run->take.msgs[index],
+					u64_to_user_ptr(run->cmds[index].data));
+	else
+		err = kmq_get_user_copy(run);
+	if (unlikely(err))
+		return 0;
+	return kmq_get_user_answer(run, index, (void __user *)from->user +
+					       index * from->stride) ?: 1;
+}
+
+/* The one that does not get there is the first of the next run, and is told then. */
+static noinline int kmq_get_user_deliver_rest(struct kmq_get_run *run, u32 count)
+{
+	u32 done = 1;
+
+	while (done < count && kmq_get_user_deliver_one(run, done) > 0)
+		done++;
+	return done;
+}
+
+static int kmq_get_user_deliver(struct kmq_get_run *run, u32 count)
+{
+	int done = kmq_get_user_deliver_one(run, 0);
+
+	return count > 1 && done > 0 ? kmq_get_user_deliver_rest(run, count) :
+				       done;
+}
+
+/* The group fields that a get matches on. Return: 0 or -EFAULT. */
+static noinline int kmq_get_user_fields(struct kmq_get_run *run)
+{
+	if (run->cmds->ext)
+		return kmq_ext_copy_in(&run->ext, run->cmds->ext, KMQ_MD_GROUP);
+	memset(&run->ext, 0, offsetof(struct kmq_md_ext, reply_q));
+	return 0;
+}
+
+/* A get has ended without a message. Return: @err or -EFAULT. */
+static noinline int kmq_get_user_tell(const struct kmq_user_run *from, int err)
+{
+	const struct kmq_get *cmd = from->run.cmds;
+
+	/* G-WAIT-13: repeated, a call that a signal has ended waits no longer. */
+	if (err == -EINTR && put_user(cmd->deadline, &from->user->deadline))
+		return -EFAULT;
+	if (!err && (put_user(cmd->out_comp_code, &from->user->out_comp_code) ||
+		     put_user(cmd->out_reason, &from->user->out_reason)))
 		return -EFAULT;
 	return err;
 }
 
-/**
- * kmq_queue_get_cmd - KMQ_IOC_GET that is not like the get before it
- * @handle: handle
- * @request: the command
- * @nonblocking: do not wait, whatever the options say
- */
-int kmq_queue_get_cmd(struct kmq_handle *handle, struct kmq_request *request,
-		      bool nonblocking)
+static __always_inline void kmq_user_run_init(struct kmq_user_run *from,
+					      const struct kmq_user_gets *gets,
+					      u32 steps)
 {
-	struct kmq_get_file_call get kmq_uninit;
-	int err;
-
-	if (request->cmd.get.flags & ~KMQ_GET_NO_DATA_LENGTH)
-		return -EINVAL;
-	err = kmq_get_open(&get, handle, request);
-	if (unlikely(err))
-		return err;
-	get.call.nonblocking = nonblocking;
-	return kmq_get_close(request, kmq_call_get(&get.call));
+	from->user = gets->user;
+	from->stride = gets->stride;
+	from->run.cmds = gets->cmds;
+	from->run.count = gets->count;
+	from->run.steps = steps;
+	from->run.deliver = kmq_get_user_deliver;
 }
 
-/* The input of a get that may be like the last one; not its token. */
-static __always_inline int kmq_get_again_copy_in(struct kmq_get *cmd,
-						 struct kmq_get __user *user)
+static __always_inline int kmq_get_user(struct kmq_handle *handle,
+					const struct kmq_user_gets *gets)
+{
+	struct kmq_user_run from kmq_uninit;
+	int done;
+
+	if (unlikely(gets->cmds->flags & ~KMQ_GET_NO_DATA_LENGTH))
+		return -EINVAL;
+	kmq_user_run_init(&from, gets, gets->count > 1 ? KMQ_GET_SEVERAL : 0);
+	if (unlikely(gets->cmds->match_options & KMQ_MATCH_GROUP) &&
+	    kmq_get_user_fields(&from.run))
+		return -EFAULT;
+	done = kmq_call_get(handle, &from.run);
+	return likely(done > 0) ? done : kmq_get_user_tell(&from, done);
+}
+
+/**
+ * kmq_user_get_some - carry out the first ones of some gets, and answer them
+ * @handle: handle of the file
+ * @gets: the gets
+ *
+ * Return: as kmq_call_get(); -EINVAL, -EFAULT.
+ */
+int kmq_user_get_some(struct kmq_handle *handle, const struct kmq_user_gets *gets)
+{
+	return kmq_get_user(handle, gets);
+}
+
+/**
+ * kmq_user_get_ahead - KMQ_VEC_AHEAD: show what some gets would get
+ * @handle: handle of the file, which can have windows
+ * @gets: the gets
+ * @window: set to the number of the window, if there is one
+ *
+ * Return: how many messages are in it, or 0.
+ */
+u32 kmq_user_get_ahead(struct kmq_handle *handle,
+		       const struct kmq_user_gets *gets, u32 *window)
+{
+	struct kmq_user_run from kmq_uninit;
+	int done;
+
+	kmq_user_run_init(&from, gets, KMQ_GET_SEVERAL | KMQ_GET_AHEAD);
+	done = kmq_call_get(handle, &from.run);
+	if (done <= 0)
+		return 0;
+	*window = from.run.window;
+	return done;
+}
+
+/* Those fields of a command that are input. */
+static __always_inline int kmq_get_copy_in(struct kmq_get *cmd,
+					   struct kmq_get __user *user)
 {
 	if (!user_read_access_begin(user, sizeof(*user)))
 		return -EFAULT;
-	kmq_get_area(cmd, user, offsetof(struct kmq_get, token), fault);
+	kmq_get_area(cmd, user, offsetof(struct kmq_get, md), fault);
 	kmq_get_area(&cmd->md.msg_id, &user->md.msg_id,
 		     offsetof(struct kmq_get, out_put_time) -
 		     offsetof(struct kmq_get, md.msg_id), fault);
@@ -123,64 +238,34 @@ fault:
 	return -EFAULT;
 }
 
-static struct kmq_get_call *kmq_get_whole(struct kmq_get_again *again)
-{
-	struct kmq_get_file_call *get =
-		container_of(again, struct kmq_get_file_call, again);
-	union kmq_command *cmd = (union kmq_command *)again->cmds;
-
-	/* All that kmq_get_again_copy_in() has left out. */
-	memset(cmd->get.token, 0, sizeof(cmd->get.token));
-	memset(&cmd->get.md, 0, offsetof(struct kmq_md, msg_id));
-	memset_startat(&cmd->get, 0, out_put_time);
-	/* It has no part that would have to be copied in. */
-	kmq_get_open(get, again->handle, kmq_request_of(cmd));
-	return &get->call;
-}
-
 /**
- * kmq_queue_get_again - KMQ_IOC_GET that may be like the get before it
+ * kmq_file_get - KMQ_IOC_GET of a caller who knows just what we do
  * @file: file of the queue
  * @user: the command
  *
- * Return: 0 or a negative errno; 1: it is not, nothing has happened.
+ * Return: 0 or a negative errno; 1: it is any other one, nothing has happened.
  */
-int kmq_queue_get_again(struct file *file, void __user *user)
-{
-	struct kmq_get_file_call get kmq_uninit;
-	struct kmq_request request kmq_uninit;
-	struct kmq_get *cmd = &request.cmd.get;
-	int err;
-
-	get.again.handle = kmq_bound_handle(file);
-	/* Most of the gets that never go this way. Looked at again later. */
-	if (!get.again.handle || !data_race(get.again.handle->known_get.valid))
-		return 1;
-	if (kmq_get_again_copy_in(cmd, user) ||
-	    cmd->size != sizeof(*cmd))
-		return 1;
-	request.user = user;
-	request.size = sizeof(*cmd);
-	request.published = false;
-	get.again.cmds = cmd;
-	get.again.count = 1;
-	get.again.user = user;
-	get.again.stride = 0;
-	get.again.whole = kmq_get_whole;
-	if (!kmq_call_get_again(&get.again) && !get.again.err)
-		return 1;
-	err = get.again.err;
-	if (unlikely(get.again.over && !err))
-		err = kmq_request_answer(&request, sizeof(*cmd));
-	return kmq_get_close(&request, err);
-}
-
-/* Any other one. */
-int kmq_queue_get_msg(struct file *file, union kmq_command *cmd)
+int kmq_file_get(struct file *file, void __user *user)
 {
 	struct kmq_handle *handle = kmq_bound_handle(file);
+	struct kmq_get cmd kmq_uninit;
+	struct kmq_user_gets gets = { &cmd, 1, user };
 
-	if (unlikely(!handle))
+	if (unlikely(!handle || kmq_get_copy_in(&cmd, user) ||
+		     cmd.size != sizeof(cmd)))
+		return 1;
+	return min(kmq_get_user(handle, &gets), 0);
+}
+
+/* Of any other one. */
+int kmq_file_get_cmd(struct file *file, union kmq_command *cmd)
+{
+	struct kmq_request *request = kmq_request_of(cmd);
+	struct kmq_handle *handle = kmq_bound_handle(file);
+	struct kmq_user_gets gets = { &cmd->get, 1, request->user };
+
+	if (!handle)
 		return -ENOTCONN;
-	return kmq_queue_get_cmd(handle, kmq_request_of(cmd), false);
+	request->published = true;
+	return min(kmq_user_get_some(handle, &gets), 0);
 }

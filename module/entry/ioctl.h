@@ -131,13 +131,9 @@ struct kmq_conn *kmq_conn_from_fd(int fd, struct file **file);
 int kmq_file_put(struct file *file, void __user *user);
 int kmq_file_put_cmd(struct file *file, union kmq_command *cmd);
 int kmq_queue_put1(struct file *file, union kmq_command *cmd);
-int kmq_queue_get_again(struct file *file, void __user *user);
-int kmq_queue_get_msg(struct file *file, union kmq_command *cmd);
 u32 kmq_vec_put_run(struct kmq_handle *handle, struct kmq_vec_puts *room,
 		    u32 count, void __user *user, size_t stride, bool *failed,
 		    int *err);
-int kmq_queue_get_cmd(struct kmq_handle *handle, struct kmq_request *request,
-		      bool nonblocking);
 int kmq_vec_putv(struct file *file, union kmq_command *cmd);
 int kmq_vec_getv(struct file *file, union kmq_command *cmd);
 int kmq_window_file(struct file *file, union kmq_command *cmd);

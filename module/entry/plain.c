@@ -13,6 +13,8 @@
 #include "admin/cluster.h"
 #include "admin/resolve.h"
 #include "calls/call.h"
+#include "calls/get.h"
+#include "calls/get_answer.h"
 #include "calls/route.h"
 #include "common/compat.h"
 #include "engine/msg.h"
@@ -124,6 +126,28 @@ static struct kmq_handle *kmq_plain_handle(struct kmq_queue_file *qf,
 }
 
 /**
+ * struct kmq_plain_get - the get of a read()
+ * @run: a run of one
+ * @to: the buffer
+ */
+struct kmq_plain_get {
+	struct kmq_get_run run;
+	struct iov_iter to;
+};
+
+static int kmq_plain_deliver(struct kmq_get_run *run, u32 count)
+{
+	struct kmq_get_answer answer;
+
+	if (kmq_get_copy(run, &container_of(run, struct kmq_plain_get, run)->to))
+		return 0;
+	kmq_get_answer(run, 0, &answer);
+	run->cmds->out_reason = answer.reason;
+	run->cmds->out_data_length = answer.data_length;
+	return 1;
+}
+
+/**
  * kmq_plain_read - read(): get the next message
  * @iocb: the read
  * @to: destination; if the message is longer, it stays and -EMSGSIZE tells
@@ -137,30 +161,30 @@ ssize_t kmq_plain_read(struct kiocb *iocb, struct iov_iter *to)
 	struct kmq_queue_file *qf = iocb->ki_filp->private_data;
 	bool nonblocking = iocb->ki_filp->f_flags & O_NONBLOCK ||
 			   iocb->ki_flags & IOCB_NOWAIT;
-	struct kmq_md_ext ext;
 	struct kmq_get cmd = {
-		.options = MQGMO_WAIT,
+		.options = nonblocking ? 0 : MQGMO_WAIT,
 		.wait_interval = MQWI_UNLIMITED,
 		.gmo_version = 4,
 		.md_version = 2,
 		.length = min_t(size_t, iov_iter_count(to), INT_MAX),
 		.data = 1,
 	};
-	struct kmq_get_call call = {
-		.cmd = &cmd,
-		.ext = &ext,
-		.data = *to,
-		.nonblocking = nonblocking,
-	};
-	int err;
+	struct kmq_plain_get get kmq_uninit;
+	struct kmq_handle *handle;
+	int done;
 
-	call.handle = kmq_plain_handle(qf, &qf->reader, MQOO_INPUT_SHARED);
-	if (IS_ERR(call.handle))
-		return PTR_ERR(call.handle);
-	err = kmq_call_get(&call);
-	if (err)
-		return err == -EINTR ? -ERESTARTSYS : err;
-	if (cmd.out_comp_code != MQCC_OK)
+	handle = kmq_plain_handle(qf, &qf->reader, MQOO_INPUT_SHARED);
+	if (IS_ERR(handle))
+		return PTR_ERR(handle);
+	get.to = *to;
+	get.run.cmds = &cmd;
+	get.run.count = 1;
+	get.run.steps = 0;
+	get.run.deliver = kmq_plain_deliver;
+	done = kmq_call_get(handle, &get.run);
+	if (done < 0)
+		return done == -EINTR ? -ERESTARTSYS : done;
+	if (cmd.out_reason)
 		return kmq_plain_errno(cmd.out_reason, nonblocking);
 	iov_iter_advance(to, cmd.out_data_length);
 	return cmd.out_data_length;

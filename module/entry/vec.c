@@ -2,9 +2,7 @@
 /*
  * KMQ_IOC_PUTV and KMQ_IOC_GETV: several puts or gets in one call.
  *
- * Entries are copied in together and handed to the calls layer at one go; of gets
- * only those that are like the one before them, every other get is a call of its
- * own.
+ * Entries are copied in together and handed to the calls layer at one go.
  */
 #include <linux/sched.h>
 #include <linux/slab.h>
@@ -14,11 +12,12 @@
 #include "common/limits.h"
 #include "common/user.h"
 #include "engine/queue.h"
+#include "entry/get_ioctl.h"
 #include "entry/ioctl.h"
 #include "entry/queue_file.h"
 
 /* Entries of a run. */
-#define KMQ_VEC_RUN	32
+#define KMQ_VEC_RUN	KMQ_ROW_MAX
 
 /**
  * struct kmq_vec_run - room for the commands of a run
@@ -39,7 +38,6 @@ struct kmq_vec_run {
  * @vec: the command
  * @done: entries carried out
  * @run: room for a run
- * @window: entries to be tried as a run: fewer after one that ended early
  * @failed: the last entry has failed
  */
 struct kmq_vec_call {
@@ -48,7 +46,6 @@ struct kmq_vec_call {
 	const struct kmq_vec *vec;
 	u32 done;
 	struct kmq_vec_run *run;
-	u32 window;
 	bool failed;
 };
 
@@ -58,12 +55,32 @@ static void __user *kmq_vec_at(const struct kmq_vec_call *call, u32 index)
 			       (u64)index * call->vec->stride);
 }
 
-/* Only the first entry waits. */
-static int kmq_vec_get(struct kmq_vec_call *call, struct kmq_request *request)
+/* Gets that have been copied in, from the next one on. Only the very first waits. */
+static int kmq_vec_get_some(struct kmq_vec_call *call, u32 count)
 {
-	if (call->done)
-		request->cmd.get.options &= ~MQGMO_WAIT;
-	return kmq_queue_get_cmd(call->handle, request, call->done);
+	struct kmq_user_gets gets = {
+		.cmds = call->run->get,
+		.count = count,
+		.stride = call->vec->stride,
+	};
+	int done;
+
+	while (gets.count && !call->failed) {
+		if (call->done)
+			gets.cmds->options &= ~MQGMO_WAIT;
+		gets.user = kmq_vec_at(call, call->done);
+		done = kmq_user_get_some(call->handle, &gets);
+		if (done < 0)
+			return done;
+		if (!done) {
+			call->failed = gets.cmds->out_comp_code == MQCC_FAILED;
+			done = 1;
+		}
+		call->done += done;
+		gets.cmds += done;
+		gets.count -= done;
+	}
+	return 0;
 }
 
 /* Puts that have been copied in, from the next one on. */
@@ -77,8 +94,8 @@ static int kmq_vec_put_some(struct kmq_vec_call *call, u32 count)
 	return err;
 }
 
-/* One entry, as if it were a call of its own. With 0 it counts as done. */
-static int kmq_vec_entry(struct kmq_vec_call *call)
+/* The next entry, which is not of the size we know or cannot be read. */
+static noinline int kmq_vec_entry(struct kmq_vec_call *call)
 {
 	void __user *user = kmq_vec_at(call, call->done);
 	struct kmq_request request kmq_uninit;
@@ -86,8 +103,6 @@ static int kmq_vec_entry(struct kmq_vec_call *call)
 	u32 want = call->is_put ? sizeof(cmd->put) : sizeof(cmd->get);
 	int err;
 
-	request.user = user;
-	request.published = false;
 	if (get_user(request.size, (u32 __user *)user))
 		return -EFAULT;
 	if (request.size < want)
@@ -99,14 +114,8 @@ static int kmq_vec_entry(struct kmq_vec_call *call)
 		call->run->put.cmds[0] = cmd->put;
 		return kmq_vec_put_some(call, 1);
 	}
-	err = kmq_vec_get(call, &request);
-	if (err)
-		return err;
-	call->failed = cmd->get.out_comp_code == MQCC_FAILED;
-	err = kmq_request_answer(&request, want);
-	if (!err)
-		call->done++;
-	return err;
+	call->run->get[0] = cmd->get;
+	return kmq_vec_get_some(call, 1);
 }
 
 /*
@@ -130,80 +139,37 @@ static __always_inline u32 kmq_vec_copy_in(const struct kmq_vec_call *call,
 	return i;
 }
 
-/* Return: how many could be part of a run. */
-static u32 kmq_vec_copy_puts(const struct kmq_vec_call *call, u32 count)
+/* Copy at most @count entries in. Return: how many of the first are of @size. */
+static __always_inline u32 kmq_vec_fetch(const struct kmq_vec_call *call,
+					 void *to, u32 count, size_t size)
 {
-	struct kmq_put *cmds = call->run->put.cmds;
 	u32 i;
 
-	count = kmq_vec_copy_in(call, cmds, count, sizeof(*cmds));
+	count = min(count, call->vec->count - call->done);
+	count = kmq_vec_copy_in(call, to, count, size);
 	for (i = 0; i < count; i++)
-		if (cmds[i].size != sizeof(*cmds))
+		if (*(u32 *)(to + i * size) != size)
 			break;
 	return i;
 }
 
-static u32 kmq_vec_copy_gets(const struct kmq_vec_call *call, u32 count)
-{
-	struct kmq_get *get = call->run->get;
-	u32 i;
-
-	count = kmq_vec_copy_in(call, get, count, sizeof(*get));
-	for (i = 0; i < count; i++)
-		if (get[i].size != sizeof(*get))
-			break;
-	return i;
-}
-
-/* The next entries; those of a size that is not known go one by one. */
 static int kmq_vec_puts(struct kmq_vec_call *call)
 {
-	u32 count = min_t(u32, KMQ_VEC_RUN, call->vec->count - call->done);
+	u32 count = kmq_vec_fetch(call, call->run->put.cmds, KMQ_VEC_RUN,
+				  sizeof(struct kmq_put));
 
-	count = kmq_vec_copy_puts(call, count);
 	return count ? kmq_vec_put_some(call, count) : kmq_vec_entry(call);
 }
 
-static int kmq_vec_run_gets(struct kmq_vec_call *call, u32 count)
-{
-	struct kmq_get_again again kmq_uninit;
-
-	count = min(count, READ_ONCE(call->handle->queue->store.count));
-	count = kmq_vec_copy_gets(call, count);
-	if (!count)
-		return 0;
-	again.handle = call->handle;
-	again.cmds = call->run->get;
-	again.count = count;
-	again.user = kmq_vec_at(call, call->done);
-	again.stride = call->vec->stride;
-	again.whole = NULL;
-	call->done += kmq_call_get_again(&again);
-	return again.err;
-}
-
-/* As many of the next entries as are like the one before them. */
-static int kmq_vec_try_gets(struct kmq_vec_call *call)
-{
-	u32 most = min(call->window, call->vec->count - call->done);
-	u32 before = call->done;
-	int err;
-
-	if (!READ_ONCE(call->handle->known_get.valid))
-		return 0;
-	err = kmq_vec_run_gets(call, most);
-	call->window = call->done - before == most ?
-		       KMQ_VEC_RUN : call->done - before + 1;
-	return err;
-}
-
+/* Entries behind the one that will find the queue empty are not worth copying. */
 static int kmq_vec_gets(struct kmq_vec_call *call)
 {
-	int err = kmq_vec_try_gets(call);
+	u32 there = READ_ONCE(call->handle->queue->store.count);
+	u32 count = kmq_vec_fetch(call, call->run->get,
+				  min_t(u32, KMQ_VEC_RUN, there + 1),
+				  sizeof(struct kmq_get));
 
-	if (err || call->done == call->vec->count)
-		return err;
-	return kmq_vec_entry(call);
+	return count ? kmq_vec_get_some(call, count) : kmq_vec_entry(call);
 }
 
 static int kmq_vec_carry_out(struct kmq_vec_call *call)
@@ -226,6 +192,8 @@ static void kmq_vec_fill_ahead(const struct kmq_vec_call *call, u32 index)
 	struct kmq_get *get = &call->run->get[index];
 
 	get->ctx_id = first->ctx_id;
+	get->md_version = first->md_version;
+	get->length = first->length;
 	get->ext = first->ext ? first->ext + (u64)index * call->vec->stride : 0;
 	get->data = first->data +
 		    (u64)index * ALIGN((u64)max(first->length, 0), 8);
@@ -234,24 +202,21 @@ static void kmq_vec_fill_ahead(const struct kmq_vec_call *call, u32 index)
 /* KMQ_VEC_AHEAD */
 static int kmq_vec_ahead(struct kmq_vec_call *call, struct kmq_vec *vec)
 {
-	u32 i, count = min_t(u32, vec->count, KMQ_VEC_RUN);
-	struct kmq_get_again again kmq_uninit;
-	struct kmq_get *get;
+	struct kmq_user_gets gets = {
+		.cmds = call->run->get,
+		.count = min_t(u32, vec->count, KMQ_VEC_RUN),
+		.user = kmq_vec_at(call, 0),
+		.stride = vec->stride,
+	};
+	u32 i;
 
-	get = call->run->get;
-	if (kmq_words_from_user(get, kmq_vec_at(call, 0), sizeof(*get)))
+	if (kmq_words_from_user(gets.cmds, gets.user, sizeof(*gets.cmds)))
 		return -EFAULT;
-	if (get->size != sizeof(*get))
+	if (gets.cmds->size != sizeof(*gets.cmds))
 		return -EINVAL;
-	for (i = 1; i < count; i++)
+	for (i = 1; i < gets.count; i++)
 		kmq_vec_fill_ahead(call, i);
-	again.handle = call->handle;
-	again.cmds = get;
-	again.count = count;
-	again.user = kmq_vec_at(call, 0);
-	again.stride = call->vec->stride;
-	call->done = kmq_call_get_ahead(&again);
-	vec->out_window = again.window;
+	call->done = kmq_user_get_ahead(call->handle, &gets, &vec->out_window);
 	return 0;
 }
 
@@ -289,7 +254,6 @@ static int kmq_vec_run(struct file *file, struct kmq_vec *vec, bool is_put)
 		.handle = kmq_bound_handle(file),
 		.is_put = is_put,
 		.vec = vec,
-		.window = KMQ_VEC_RUN,
 	};
 	int err;
 

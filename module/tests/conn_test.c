@@ -20,7 +20,7 @@ static void kmq_lock_first(struct kunit *test, struct kmq_handle *handle)
 	struct kmq_fix_get get;
 
 	kmq_fix_get_init(&get, handle, false);
-	get.take.lock = true;
+	get.take.mode.lock = true;
 	KUNIT_ASSERT_EQ(test, kmq_fix_try(&get), KMQ_TAKE_DONE);
 	kmq_take_finish(&get.take, true);
 }

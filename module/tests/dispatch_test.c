@@ -92,7 +92,7 @@ static void kmq_dispatch_make_way(struct kunit *test, struct kmq_handle *handle,
 
 	kmq_fix_id(id, 2);
 	kmq_fix_get_init(&get, handle, way != KMQ_WAY_LOCKED);
-	get.take.lock = way == KMQ_WAY_LOCKED;
+	get.take.mode.lock = way == KMQ_WAY_LOCKED;
 	get.take.want.flags = KMQ_WANT_MSG_ID;
 	get.take.want.msg_id = id;
 	switch (way) {
@@ -233,7 +233,7 @@ static void kmq_dispatch_whole(struct kunit *test)
 	kmq_dispatch_put_segments(test, 0);
 	kmq_dispatch_prepare(&w, a, true, KMQ_LEVEL_SEGMENTS);
 	w.get.take.want.flags = KMQ_WANT_WHOLE;
-	w.get.take.whole = true;
+	w.get.take.mode.whole = true;
 	KUNIT_ASSERT_EQ(test, kmq_fix_try(&w.get), KMQ_TAKE_NONE);
 	kmq_fix_stand(&w);
 	kmq_dispatch_make_way(test, b, KMQ_WAY_GOT);
@@ -283,7 +283,7 @@ static void kmq_dispatch_own_lock(struct kunit *test)
 	kmq_dispatch_put_segments(test, 0);
 	/* a locks the first segment. */
 	kmq_fix_get_init(&get, a, false);
-	get.take.lock = true;
+	get.take.mode.lock = true;
 	KUNIT_ASSERT_EQ(test, kmq_fix_try(&get), KMQ_TAKE_DONE);
 	kmq_take_finish(&get.take, true);
 	kmq_dispatch_prepare(&w[0], a, true, KMQ_LEVEL_SEGMENTS);
@@ -316,7 +316,7 @@ static void kmq_dispatch_taken_among_own(struct kunit *test)
 					  .flags = MQMF_MSG_IN_GROUP |
 					  MQMF_LAST_MSG_IN_GROUP));
 	kmq_fix_get_init(&get, a, false);
-	get.take.lock = true;
+	get.take.mode.lock = true;
 	KUNIT_ASSERT_EQ(test, kmq_fix_try(&get), KMQ_TAKE_DONE);
 	kmq_take_finish(&get.take, true);
 	kmq_dispatch_put_group(test, 0);
@@ -388,7 +388,7 @@ static void kmq_dispatch_signal_closed(struct kunit *test)
 
 	kmq_fix_put(test, queue, KMQ_SPEC(.id = 1));
 	kmq_fix_get_init(&get, a, false);
-	get.take.lock = true;
+	get.take.mode.lock = true;
 	KUNIT_ASSERT_EQ(test, kmq_fix_try(&get), KMQ_TAKE_DONE);
 	kmq_take_finish(&get.take, true);
 	kmq_dispatch_signal(test, a, 0, false);
@@ -461,7 +461,7 @@ static void kmq_dispatch_floor_and_lock(struct kunit *test)
 	KUNIT_ASSERT_EQ(test, kmq_fix_try(&get), KMQ_TAKE_DONE);
 	kmq_take_finish(&get.take, true);
 	kmq_fix_get_init(&get, a, false);
-	get.take.lock = true;
+	get.take.mode.lock = true;
 	KUNIT_ASSERT_EQ(test, kmq_fix_try(&get), KMQ_TAKE_DONE);
 	kmq_take_finish(&get.take, true);
 	/* As it would be for a signal: without what is locked. */
@@ -532,7 +532,7 @@ static void kmq_crowd_want(struct kmq_crowd *crowd, struct kmq_fix_waiter *w)
 		want->flags |= KMQ_WANT_HEAD;
 	if (r & 32 && want->min_level) {
 		want->flags |= KMQ_WANT_WHOLE;
-		w->get.take.whole = true;
+		w->get.take.mode.whole = true;
 	}
 	if ((r & 192) == 192) {
 		want->flags |= KMQ_WANT_GROUP_ID;
@@ -572,7 +572,7 @@ static void kmq_crowd_join(struct kunit *test, struct kmq_crowd *crowd, int i)
 				      0);
 		signal = NULL;
 	} else {
-		kmq_waiter_add_locked(queue, &w->waiter, w->get.take.remove ?
+		kmq_waiter_add_locked(queue, &w->waiter, w->get.take.mode.remove ?
 				      KMQ_WAIT_REMOVE : KMQ_WAIT_BROWSE);
 	}
 	mutex_unlock(&queue->lock);

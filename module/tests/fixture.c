@@ -227,11 +227,11 @@ struct kmq_msg *kmq_fix_put_uow(struct kunit *test, struct kmq_conn *conn,
 	return msg;
 }
 
-static enum kmq_verdict kmq_fix_judge(struct kmq_take *take)
+static enum kmq_verdict kmq_fix_decide(struct kmq_take *take)
 {
 	struct kmq_fix_get *get = container_of(take, struct kmq_fix_get, take);
 
-	get->judged++;
+	get->decided++;
 	take->syncpoint = get->syncpoint;
 	return get->verdict;
 }
@@ -241,8 +241,8 @@ void kmq_fix_get_init(struct kmq_fix_get *get, struct kmq_handle *handle,
 {
 	memset(get, 0, sizeof(*get));
 	kmq_take_init(&get->take, handle);
-	get->take.judge = kmq_fix_judge;
-	get->take.remove = remove;
+	get->take.decide = kmq_fix_decide;
+	get->take.mode.remove = remove;
 	get->verdict = KMQ_ACCEPT;
 }
 
@@ -252,7 +252,7 @@ enum kmq_take_result kmq_fix_try(struct kmq_fix_get *get)
 	enum kmq_take_result result;
 
 	mutex_lock(&queue->lock);
-	result = kmq_take_try_locked(queue, &get->take);
+	result = kmq_take_try_locked(queue, &get->take, kmq_fix_decide);
 	mutex_unlock(&queue->lock);
 	return result;
 }
@@ -270,7 +270,7 @@ struct kmq_msg *kmq_fix_remove(struct kunit *test, struct kmq_handle *handle,
 	get.syncpoint = syncpoint;
 	mutex_lock(&handle->conn->call);
 	if (syncpoint) {
-		get.take.own_puts = true;
+		get.take.mode.own_puts = true;
 		get.take.uow = kmq_uow_join(&handle->conn->uow, handle->queue);
 	}
 	if (kmq_fix_try(&get) != KMQ_TAKE_DONE) {

@@ -14,7 +14,8 @@
 #include "engine/handle.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
-#include "engine/take.h"
+#include "engine/run.h"
+#include "engine/take_end.h"
 
 #define KMQ_FIX_QUEUES	3
 #define KMQ_FIX_HANDLES	12
@@ -92,17 +93,17 @@ struct kmq_msg *kmq_fix_put_uow(struct kunit *test, struct kmq_conn *conn,
 				const struct kmq_spec *spec);
 
 /**
- * struct kmq_fix_get - a get whose judge is told what to say
+ * struct kmq_fix_get - a get whose decide() is told what to say
  * @take: the get
- * @verdict: what judge() answers
+ * @verdict: what decide() answers
  * @syncpoint: what it makes of the messages
- * @judged: how often it was asked
+ * @decided: how often it was asked
  */
 struct kmq_fix_get {
 	struct kmq_take take;
 	enum kmq_verdict verdict;
 	bool syncpoint;
-	int judged;
+	int decided;
 };
 
 void kmq_fix_get_init(struct kmq_fix_get *get, struct kmq_handle *handle,

@@ -69,9 +69,9 @@ static void kmq_take_verdicts(struct kunit *test)
 	kmq_take_finish(&get.take, true);
 	KUNIT_EXPECT_EQ(test, refcount_read(&msg->ref), 1);
 	KUNIT_EXPECT_EQ(test, queue->depth, 1);
-	KUNIT_EXPECT_EQ(test, get.judged, 2);
+	KUNIT_EXPECT_EQ(test, get.decided, 2);
 	kmq_fix_get_init(&get, handle, false);
-	get.take.lock = true;
+	get.take.mode.lock = true;
 	get.verdict = KMQ_SHOW;
 	KUNIT_EXPECT_EQ(test, kmq_fix_try(&get), KMQ_TAKE_DONE);
 	kmq_take_finish(&get.take, true);
@@ -86,8 +86,8 @@ static struct kmq_msg *kmq_browse(struct kunit *test,
 	struct kmq_fix_get get;
 
 	kmq_fix_get_init(&get, handle, false);
-	get.take.lock = lock;
-	get.take.release_locks = true;
+	get.take.mode.lock = lock;
+	get.take.mode.release_locks = true;
 	get.take.want.from = from;
 	if (kmq_fix_try(&get) != KMQ_TAKE_DONE)
 		return NULL;
@@ -159,11 +159,11 @@ static void kmq_take_own_puts(struct kunit *test)
 	KUNIT_EXPECT_NULL(test, kmq_browse(test, a, 0, false, true));
 	kmq_fix_get_init(&get, a, true);
 	get.syncpoint = true;
-	get.take.own_puts = true;
-	get.take.own_persistent = true;
+	get.take.mode.own_puts = true;
+	get.take.mode.own_persistent = true;
 	get.take.uow = kmq_uow_join(&fix->conns[0]->uow, queue);
 	KUNIT_EXPECT_EQ(test, kmq_fix_try(&get), KMQ_TAKE_NONE);
-	get.take.own_persistent = false;
+	get.take.mode.own_persistent = false;
 	KUNIT_EXPECT_EQ(test, kmq_fix_try(&get), KMQ_TAKE_DONE);
 	KUNIT_EXPECT_PTR_EQ(test, get.take.msgs[0], msg);
 	KUNIT_EXPECT_EQ(test, queue->uncommitted_puts, 0);
@@ -204,7 +204,7 @@ static void kmq_whole_get(struct kmq_fix_get *get, struct kmq_handle *handle,
 			  bool remove)
 {
 	kmq_fix_get_init(get, handle, remove);
-	get->take.whole = true;
+	get->take.mode.whole = true;
 	get->take.want.flags = KMQ_WANT_WHOLE;
 	get->take.want.min_level = KMQ_LEVEL_SEGMENTS;
 }
@@ -222,7 +222,7 @@ static void kmq_take_whole(struct kunit *test)
 	KUNIT_EXPECT_EQ(test, kmq_fix_try(&get), KMQ_TAKE_ROOM);
 	KUNIT_EXPECT_EQ(test, get.take.needed, 7);
 	KUNIT_EXPECT_EQ(test, queue->store.count, 7);
-	KUNIT_EXPECT_EQ(test, get.judged, 0);
+	KUNIT_EXPECT_EQ(test, get.decided, 0);
 	KUNIT_ASSERT_EQ(test, kmq_take_grow(&get.take), 0);
 	KUNIT_EXPECT_EQ(test, kmq_fix_try(&get), KMQ_TAKE_DONE);
 	KUNIT_EXPECT_EQ(test, get.take.count, 7);
@@ -278,7 +278,7 @@ static void kmq_take_locks_whole(struct kunit *test)
 
 	kmq_put_segments(test, 2, 10, 99, 99);
 	kmq_whole_get(&get, handle, false);
-	get.take.lock = true;
+	get.take.mode.lock = true;
 	KUNIT_EXPECT_EQ(test, kmq_fix_try(&get), KMQ_TAKE_DONE);
 	kmq_take_finish(&get.take, true);
 	KUNIT_EXPECT_EQ(test, queue->locked, 2);
@@ -419,7 +419,7 @@ static void kmq_take_both_marks(struct kunit *test)
 	KUNIT_EXPECT_NOT_NULL(test, kmq_mark_find(msg, handle));
 	KUNIT_EXPECT_NOT_NULL(test, kmq_mark_find(msg, NULL));
 	kmq_fix_get_init(&get, handle, false);
-	get.take.unmark[KMQ_MARK_CO_OP] = true;
+	get.take.mode.unmark[KMQ_MARK_CO_OP] = true;
 	KUNIT_EXPECT_EQ(test, kmq_fix_try(&get), KMQ_TAKE_DONE);
 	kmq_take_finish(&get.take, true);
 	KUNIT_EXPECT_NOT_NULL(test, kmq_mark_find(msg, handle));
@@ -453,7 +453,7 @@ static void kmq_take_marks(struct kunit *test)
 	kfree(get.take.mark[KMQ_MARK_HANDLE]);
 	/* Unmarking. */
 	kmq_fix_get_init(&get, handle, false);
-	get.take.unmark[KMQ_MARK_HANDLE] = true;
+	get.take.mode.unmark[KMQ_MARK_HANDLE] = true;
 	KUNIT_EXPECT_EQ(test, kmq_fix_try(&get), KMQ_TAKE_DONE);
 	kmq_take_finish(&get.take, true);
 	KUNIT_EXPECT_NULL(test, kmq_mark_find(msg, handle));

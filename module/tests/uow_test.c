@@ -322,7 +322,7 @@ static void kmq_uow_broken(struct kunit *test)
 	kmq_fix_put_uow(test, fix->conns[0], queue, KMQ_SPEC(.id = 3));
 	kmq_fix_remove(test, handle, true);
 	kmq_fix_get_init(&get, handle, false);
-	get.take.lock = true;
+	get.take.mode.lock = true;
 	KUNIT_EXPECT_EQ(test, kmq_fix_try(&get), KMQ_TAKE_DONE);
 	kmq_take_finish(&get.take, true);
 	kmq_expect_ids(test, queue, "");

@@ -89,7 +89,7 @@ static void kmq_wait_unsuited(struct kunit *test)
 	kmq_fix_put(test, queue, KMQ_SPEC(.id = 3, .group = 2, .seq = 2,
 					  .flags = MQMF_MSG_IN_GROUP));
 	for (i = 0; i < 4; i++)
-		KUNIT_EXPECT_EQ(test, w[i].get.judged, 0);
+		KUNIT_EXPECT_EQ(test, w[i].get.decided, 0);
 	KUNIT_EXPECT_EQ(test, queue->depth, 2);
 	kmq_fix_put(test, queue, KMQ_SPEC(.id = 4, .group = 1, .seq = 3,
 					  .flags = MQMF_MSG_IN_GROUP));
@@ -205,7 +205,7 @@ static void kmq_wait_for_room(struct kunit *test)
 	int i;
 
 	kmq_fix_wait(&w, handle, true);
-	w.get.take.whole = true;
+	w.get.take.mode.whole = true;
 	w.get.take.want.flags = KMQ_WANT_WHOLE;
 	w.get.take.want.min_level = KMQ_LEVEL_SEGMENTS;
 	kmq_fix_stand(&w);
@@ -251,7 +251,7 @@ static void kmq_wait_becomes_visible(struct kunit *test)
 
 	kmq_fix_put(test, queue, KMQ_SPEC(.id = 3));
 	kmq_fix_get_init(&get, other, false);
-	get.take.lock = true;
+	get.take.mode.lock = true;
 	KUNIT_EXPECT_EQ(test, kmq_fix_try(&get), KMQ_TAKE_DONE);
 	kmq_take_finish(&get.take, true);
 	kmq_fix_wait(&w, handle, true);
@@ -297,7 +297,7 @@ static void kmq_wait_mark_dropped(struct kunit *test)
 		if (unmark) {
 			KUNIT_EXPECT_EQ(test, w.waiter.state, KMQ_WAITING);
 			kmq_fix_get_init(&get, a, false);
-			get.take.unmark[KMQ_MARK_CO_OP] = true;
+			get.take.mode.unmark[KMQ_MARK_CO_OP] = true;
 			KUNIT_EXPECT_EQ(test, kmq_fix_try(&get),
 					KMQ_TAKE_DONE);
 			kmq_take_finish(&get.take, true);

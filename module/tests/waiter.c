@@ -30,7 +30,7 @@ void kmq_fix_stand(struct kmq_fix_waiter *w)
 	struct kmq_queue *queue = w->waiter.handle->queue;
 
 	mutex_lock(&queue->lock);
-	kmq_waiter_add_locked(queue, &w->waiter, w->get.take.remove ?
+	kmq_waiter_add_locked(queue, &w->waiter, w->get.take.mode.remove ?
 			      KMQ_WAIT_REMOVE : KMQ_WAIT_BROWSE);
 	mutex_unlock(&queue->lock);
 }

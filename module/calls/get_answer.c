@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: GPL-2.0
+/*
+ * MQGET, copy and answer: what the program gets to see of a message.
+ */
+#include <linux/ktime.h>
+#include <linux/math64.h>
+#include <linux/string.h>
+#include "calls/get_answer.h"
+
+/**
+ * kmq_get_expiry - the time that a message has left (M-EXP-3)
+ * @msg: message that expires
+ *
+ * Return: tenths of a second, at least 1.
+ */
+s32 kmq_get_expiry(const struct kmq_msg *msg)
+{
+	u64 left, now = ktime_get_ns();
+
+	if (msg->expiry->deadline <= now)
+		return 1;
+	left = div_u64(msg->expiry->deadline - now + NSEC_PER_SEC / 10 - 1,
+		       NSEC_PER_SEC / 10);
+	return min_t(u64, left, msg->md.expiry);
+}
+
+/**
+ * kmq_get_group_fields - set the GROUP part of @run->ext to what was got
+ * @run: the run
+ * @msg: the message of one of its gets, or its first segment
+ */
+void kmq_get_group_fields(struct kmq_get_run *run, const struct kmq_msg *msg)
+{
+	const struct kmq_take *take = &run->take;
+	const struct kmq_member *member = msg->member;
+	struct kmq_md_ext *ext = &run->ext;
+
+	ext->msg_flags = kmq_get_flags(take, msg);
+	ext->original_length = MQOL_UNDEFINED;
+	if (!member) {
+		memset(ext->group_id, 0, KMQ_ID_LEN);
+		ext->msg_seq_number = 1;
+		ext->offset = 0;
+		return;
+	}
+	memcpy(ext->group_id, member->id, KMQ_ID_LEN);
+	ext->msg_seq_number = member->seq;
+	ext->offset = member->offset;
+	/* G-RAS-16 */
+	if (!take->mode.whole || !(ext->msg_flags & MQMF_SEGMENT) ||
+	    take->run != KMQ_RUN_COMPLETE)
+		ext->original_length = member->original_length;
+}
+
+/**
+ * kmq_get_copy - copy the data of a get, as far as its buffer goes
+ * @run: a run of one get
+ * @to: the buffer
+ *
+ * The place of an MQMDE is left to the library, but must be writable (G-PAR-6).
+ *
+ * Return: 0 or -EFAULT.
+ */
+int kmq_get_copy(const struct kmq_get_run *run, struct iov_iter *to)
+{
+	u32 length = run->cmds->length;
+	u32 header = min(length, kmq_get_header(run->traits));
+
+	if (header && iov_iter_zero(header, to) != header)
+		return -EFAULT;
+	return kmq_take_copy_out(&run->take,
+				 min_t(u64, run->take.length, length - header),
+				 to);
+}

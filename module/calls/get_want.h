@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: GPL-2.0 */
+#ifndef KMQ_GET_WANT_H
+#define KMQ_GET_WANT_H
+
+#include "calls/get_run.h"
+
+/* Steps that make a get ask for more than identifiers. */
+#define KMQ_GET_PARTICULAR	(KMQ_GET_BROWSE | KMQ_GET_CURSOR | \
+				 KMQ_GET_CONTINUES | KMQ_GET_COMPLETE | \
+				 KMQ_GET_MATCH | KMQ_GET_MARKS)
+
+void kmq_get_want_fields(const struct kmq_get_run *run, u32 match,
+			 struct kmq_search *want);
+void kmq_get_want_next(const struct kmq_retained *last,
+		       struct kmq_search *want);
+void kmq_get_want_particular(struct kmq_get_run *run);
+
+/* Which identifiers a get asks for, as KMQ_WANT_*: a null one is none (G-MAT-2). */
+static __always_inline u32 kmq_get_ids_wanted(const struct kmq_get *cmd,
+					      u32 match)
+{
+	u32 flags = 0;
+
+	if (match & MQMO_MATCH_MSG_ID && !kmq_id_is_null(cmd->md.msg_id))
+		flags |= KMQ_WANT_MSG_ID;
+	if (match & MQMO_MATCH_CORREL_ID && !kmq_id_is_null(cmd->md.correl_id))
+		flags |= KMQ_WANT_CORREL_ID;
+	return flags;
+}
+
+/* A question for the identifiers of a get, and nothing else. */
+static __always_inline void kmq_get_want_ids(const struct kmq_get_run *run,
+					     struct kmq_search *want)
+{
+	const struct kmq_get *cmd = run->cmds;
+
+	*want = (struct kmq_search) {
+		.flags = kmq_get_ids_wanted(cmd, run->plan->match),
+		.msg_id = cmd->md.msg_id,
+		.correl_id = cmd->md.correl_id,
+	};
+}
+
+/* Say which message a get is after. */
+static __always_inline void kmq_get_want(struct kmq_get_run *run)
+{
+	kmq_get_want_ids(run, &run->take.want);
+	if (run->steps & KMQ_GET_LOGICAL)
+		run->take.want.flags |= KMQ_WANT_HEAD;
+	if (run->steps & KMQ_GET_PARTICULAR)
+		kmq_get_want_particular(run);
+}
+
+#endif /* KMQ_GET_WANT_H */

@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: GPL-2.0 */
+#ifndef KMQ_CHOOSE_H
+#define KMQ_CHOOSE_H
+
+#include <linux/ktime.h>
+#include <linux/sched.h>
+#include "engine/overlay.h"
+#include "engine/queue.h"
+#include "engine/run.h"
+#include "engine/take.h"
+
+/*
+ * The step of a take that is made under the lock of the queue: find a message, have
+ * it decided about, take it. Inlined for the getter, and for who serves a waiter.
+ */
+
+static __always_inline void kmq_take_single(struct kmq_take *take,
+					    struct kmq_msg *msg)
+{
+	take->count = 1;
+	take->msgs[0] = msg;
+	take->length = msg->length;
+	take->run = KMQ_RUN_COMPLETE;
+	take->segmented = false;
+	take->incomplete = false;
+	take->had_marks = false;
+	take->backout_count = msg->backout_count;
+}
+
+/*
+ * The first candidate that has not expired; those that have are discarded
+ * (G-EXP-1). Uncommitted messages do not expire.
+ */
+static __always_inline struct kmq_msg *kmq_take_first(struct kmq_queue *queue,
+						      struct kmq_take *take)
+{
+	struct kmq_msg *msg;
+
+	while ((msg = kmq_search_first(&queue->store, &take->want))) {
+		if (likely(!msg->expiry) || msg->own_put ||
+		    !kmq_msg_expired(msg, ktime_get_ns()))
+			break;
+		kmq_queue_expire_locked(queue, msg);
+		cond_resched();
+	}
+	return msg;
+}
+
+static __always_inline void kmq_take_remove(struct kmq_queue *queue,
+					    struct kmq_take *take,
+					    struct kmq_msg *first)
+{
+	/* Nobody can mark it any more; marks it has may go at any time. */
+	take->had_marks = !hlist_empty(&first->marks);
+	if (likely(take->count == 1))
+		kmq_take_off_locked(queue, first, take->syncpoint);
+	else
+		kmq_take_remove_many(queue, take);
+	queue->last_get_time = ktime_get_coarse_real_ns();
+	if (unlikely(queue->watch))
+		kmq_watch_get_locked(queue);
+}
+
+static __always_inline enum kmq_take_result
+kmq_take_first_locked(struct kmq_queue *queue, struct kmq_take *take,
+		      kmq_decide_t decide)
+{
+	struct kmq_msg *msg = kmq_take_first(queue, take);
+	enum kmq_take_result result;
+
+	if (!msg)
+		return KMQ_TAKE_NONE;
+	kmq_take_single(take, msg);
+	if (unlikely(take->mode.whole) && msg->msg_flags & MQMF_SEGMENT) {
+		result = kmq_take_whole(queue, take);
+		if (result != KMQ_TAKE_DONE)
+			return result;
+	}
+	take->verdict = decide(take);
+	if (likely(take->verdict == KMQ_ACCEPT && take->mode.remove))
+		kmq_take_remove(queue, take, msg);
+	else if (take->verdict != KMQ_REFUSE)
+		kmq_take_hold(queue, take);
+	return KMQ_TAKE_DONE;
+}
+
+/**
+ * kmq_take_choose_locked - choose a message and do what the get is for
+ * @queue: the queue, locked
+ * @take: the get
+ * @decide: says what to do with the message
+ *
+ * Expired messages that the get comes upon are discarded (G-EXP-1); if it asks
+ * for something complete all of the queue are, as they could be in the way
+ * (G-EXP-3). Locks and the unit of work of the getter must not change meanwhile:
+ * the caller is the getter, or the getter waits.
+ *
+ * What leaves the queue may concern those who wait: kmq_waiters_settle_locked()
+ * must follow before the lock is given up.
+ *
+ * Return: KMQ_TAKE_NONE, KMQ_TAKE_ROOM: nothing has changed; KMQ_TAKE_DONE: see
+ * @take.
+ */
+static __always_inline enum kmq_take_result
+kmq_take_choose_locked(struct kmq_queue *queue, struct kmq_take *take,
+		       kmq_decide_t decide)
+{
+	bool own = kmq_overlay_any(take);
+	enum kmq_take_result result;
+
+	lockdep_assert_held(&queue->lock);
+	if (unlikely(own))
+		kmq_overlay_show(queue, take, ktime_get_ns());
+	if (unlikely(take->want.min_level) && queue->store.expiring_count)
+		kmq_queue_expire_until_locked(queue, ktime_get_ns());
+	result = kmq_take_first_locked(queue, take, decide);
+	if (unlikely(own))
+		kmq_overlay_hide(queue, take);
+	return result;
+}
+
+/**
+ * kmq_take_new_locked - let a get take a message that is just being put
+ * @queue: the queue, locked; its store is empty and it watches for nothing
+ * @take: a removing get that any message suits
+ * @msg: message without a group part that nobody else knows
+ * @priority: its priority, 0..9
+ *
+ * Return: true: it counts as put and got, and has never been in the store; false:
+ * the get does not accept it, nothing has happened.
+ */
+static __always_inline bool kmq_take_new_locked(struct kmq_queue *queue,
+						struct kmq_take *take,
+						struct kmq_msg *msg,
+						int priority)
+{
+	if (msg->expiry && kmq_msg_expired(msg, ktime_get_ns()))
+		return false;
+	kmq_take_single(take, msg);
+	if (unlikely(take->decide(take) != KMQ_ACCEPT))
+		return false;
+	take->verdict = KMQ_ACCEPT;
+	kmq_queue_pass_locked(queue, msg, priority, take->syncpoint);
+	return true;
+}
+
+#endif /* KMQ_CHOOSE_H */

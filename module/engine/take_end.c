@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: GPL-2.0
+/*
+ * The end of a take: once the data has been copied it becomes final, or is undone.
+ * Neither needs memory.
+ */
+#include <linux/sched.h>
+#include "engine/handle.h"
+#include "engine/mark.h"
+#include "engine/signal.h"
+#include "engine/take_end.h"
+#include "engine/uow.h"
+
+/**
+ * kmq_take_restore - undo the removal of messages that did not reach the getter
+ * @queue: the queue, not locked
+ * @take: the get
+ * @first: from which of its messages on
+ */
+void kmq_take_restore(struct kmq_queue *queue, struct kmq_take *take, u32 first)
+{
+	LIST_HEAD(back);
+	u32 i;
+
+	kmq_queue_lock(queue);
+	for (i = first; i < take->count; i++) {
+		struct kmq_msg *msg = take->msgs[i];
+
+		cond_resched();
+		queue->total_gets--;
+		if (take->syncpoint)
+			queue->uncommitted_gets--;
+		else
+			kmq_queue_charge(queue, msg);
+		if (queue->deleted) {
+			kmq_queue_forget_locked(queue, msg);
+			continue;
+		}
+		kmq_queue_count(queue, msg);
+		if (msg->was_locked) {
+			msg->was_locked = false;
+			msg->state = KMQ_MSG_LOCKED;
+			list_add_tail(&msg->link, &take->handle->locked);
+			queue->locked++;
+			kmq_signal_owns_locked(take->handle);
+		} else if (msg->own_put) {
+			msg->own_put = false;
+			msg->state = KMQ_MSG_PUT_PENDING;
+			list_add_tail(&msg->link, &take->uow->puts);
+			queue->uncommitted_puts++;
+		} else {
+			kmq_queue_insert_locked(queue, msg);
+			list_add_tail(&msg->link, &back);
+		}
+	}
+	kmq_queue_offer_locked(queue, &back);
+	mutex_unlock(&queue->lock);
+}
+
+static void kmq_take_drop_marks(struct kmq_queue *queue, struct kmq_take *take)
+{
+	u32 i;
+
+	kmq_queue_lock_keep_window(queue);
+	for (i = 0; i < take->count; i++) {
+		kmq_marks_drop(queue, take->msgs[i]);
+		cond_resched();
+	}
+	mutex_unlock(&queue->lock);
+}
+
+/**
+ * kmq_take_keep_all - make a removal final, of however many messages and marks
+ * @queue: the queue, not locked
+ * @take: the get
+ */
+void kmq_take_keep_all(struct kmq_queue *queue, struct kmq_take *take)
+{
+	u32 i;
+
+	if (take->had_marks)
+		kmq_take_drop_marks(queue, take);
+	for (i = 0; i < take->count; i += KMQ_ROW_MAX) {
+		kmq_take_keep_some(queue, take, take->msgs + i,
+				   min_t(u32, take->count - i, KMQ_ROW_MAX));
+		cond_resched();
+	}
+}
+
+/* Does the end of the browse take a mark of this kind off? */
+static bool kmq_take_unmarks(const struct kmq_take *take,
+			     enum kmq_mark_kind kind, bool ok)
+{
+	if (!ok)
+		return take->marked[kind];
+	return take->mode.unmark[kind] &&
+	       (take->verdict == KMQ_ACCEPT || take->mode.mark_shown);
+}
+
+/* Marks may be gone: the message was got, or they were dropped meanwhile. */
+static void kmq_take_unmark(struct kmq_queue *queue, struct kmq_take *take,
+			    bool ok)
+{
+	struct kmq_mark *mark;
+	enum kmq_mark_kind kind;
+	bool any = false;
+
+	for (kind = 0; kind < KMQ_MARK_KINDS; kind++) {
+		if (!kmq_take_unmarks(take, kind, ok))
+			continue;
+		mark = kmq_take_find_mark(take, kind);
+		if (!mark)
+			continue;
+		kmq_mark_del(queue, mark);
+		any = true;
+	}
+	if (any && take->msgs[0]->state == KMQ_MSG_AVAILABLE)
+		kmq_waiters_offer_locked(queue, take->msgs[0]);
+}
+
+/* Bring the locked messages of the handle in line with how the browse ended. */
+static void kmq_take_settle_locks(struct kmq_queue *queue,
+				  struct kmq_take *take, bool ok)
+{
+	struct kmq_handle *handle = take->handle;
+	struct kmq_msg *msg, *next;
+	LIST_HEAD(released);
+
+	list_for_each_entry_safe(msg, next, &handle->locked, link) {
+		bool release = ok ? !msg->fresh_lock && !msg->kept_lock &&
+				    take->mode.release_locks : msg->fresh_lock;
+
+		msg->fresh_lock = false;
+		msg->kept_lock = false;
+		if (release)
+			list_move_tail(&msg->link, &released);
+		cond_resched();
+	}
+	kmq_handle_release_locked(handle, &released);
+}
+
+/**
+ * kmq_take_end_browse - the end of a take that left its messages on the queue
+ * @queue: the queue, not locked
+ * @take: the get
+ * @ok: the data has reached the getter
+ */
+void kmq_take_end_browse(struct kmq_queue *queue, struct kmq_take *take,
+			 bool ok)
+{
+	bool accept = take->verdict == KMQ_ACCEPT;
+	bool settle = accept && !list_empty(&take->handle->locked) &&
+		      (take->mode.lock || take->mode.release_locks);
+	u32 i;
+
+	if (settle || kmq_take_unmarks(take, KMQ_MARK_HANDLE, ok) ||
+	    kmq_take_unmarks(take, KMQ_MARK_CO_OP, ok)) {
+		kmq_queue_lock(queue);
+		if (settle)
+			kmq_take_settle_locks(queue, take, ok);
+		kmq_take_unmark(queue, take, ok);
+		mutex_unlock(&queue->lock);
+	}
+	for (i = 0; i < take->count; i++) {
+		kmq_msg_drop(take->msgs[i]);
+		if (i >= KMQ_ROW_MAX)
+			cond_resched();
+	}
+}

@@ -9,7 +9,7 @@
 #include "fixture.h"
 
 /* A removal that succeeds and one that does not (design 5.1). */
-static void kmq_take_remove(struct kunit *test)
+static void kmq_take_removal(struct kunit *test)
 {
 	struct kmq_queue *queue = kmq_fix_of(test)->queues[0];
 	struct kmq_handle *handle = kmq_fix_open(test, 0, 0, KMQ_MAY_GET);
@@ -210,7 +210,7 @@ static void kmq_whole_get(struct kmq_fix_get *get, struct kmq_handle *handle,
 }
 
 /* G-RAS-1: all segments come together; room is made when there is too little. */
-static void kmq_take_whole(struct kunit *test)
+static void kmq_take_reassembly(struct kunit *test)
 {
 	struct kmq_queue *queue = kmq_fix_of(test)->queues[0];
 	struct kmq_handle *handle = kmq_fix_open(test, 0, 0, KMQ_MAY_GET);
@@ -494,11 +494,11 @@ static void kmq_take_deleted_queue(struct kunit *test)
 }
 
 static struct kunit_case kmq_take_cases[] = {
-	KUNIT_CASE(kmq_take_remove),
+	KUNIT_CASE(kmq_take_removal),
 	KUNIT_CASE(kmq_take_verdicts),
 	KUNIT_CASE(kmq_take_locks),
 	KUNIT_CASE(kmq_take_own_puts),
-	KUNIT_CASE(kmq_take_whole),
+	KUNIT_CASE(kmq_take_reassembly),
 	KUNIT_CASE(kmq_take_short_run),
 	KUNIT_CASE(kmq_take_locks_whole),
 	KUNIT_CASE(kmq_take_report_gaps),

@@ -267,6 +267,7 @@ double time_get(struct q_call *call);
 void run_trace(void);
 void run_pairs(void);
 void run_ordinary(void);
+void trace_ordinary(void);
 void run_depth(void);
 void run_past(void);
 void run_groups(void);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "bench.h"
+#include "mark.h"
 
 #define LENGTH		64
 #define SHORT		16
@@ -15,6 +16,8 @@
 #define UNIT		50
 #define BROWSED		256
 #define INNER		32
+#define TRACED		9
+#define FIRST_PART	20	/* as in profile_report */
 
 /**
  * struct use - what a program does
@@ -332,6 +335,8 @@ static void use_open(struct use *use, const struct usage *usage)
 	q_call_init(&use->reply, hc,
 		    q_open(hc, BENCH_REPLY_Q, MQOO_INPUT_SHARED | MQOO_OUTPUT),
 		    data, LENGTH);
+	if (usage->prepare)
+		usage->prepare(use);
 }
 
 static void use_close(struct use *use)
@@ -387,8 +392,6 @@ static double usage_row(const struct usage *usage, double plain)
 	struct use use;
 
 	use_open(&use, usage);
-	if (usage->prepare)
-		usage->prepare(&use);
 	row.cost = usage_cost(&use);
 	use_close(&use);
 	out_row(&row);
@@ -404,4 +407,35 @@ void run_ordinary(void)
 	plain = usage_row(&usages[0], 0);
 	for (i = 1; i < ARRAY_SIZE(usages); i++)
 		usage_row(&usages[i], plain);
+}
+
+/* The number of a mark is part of its instruction. */
+#define TRACE_USAGE(row) do {						\
+	struct use use;							\
+	unsigned int n;							\
+									\
+	use_open(&use, &usages[row]);					\
+	for (n = 0; n < TRACED; n++) {					\
+		MARK(FIRST_PART + (row));				\
+		use.usage->fn(&use);					\
+		MARK(0);						\
+	}								\
+	use_close(&use);						\
+} while (0)
+
+void trace_ordinary(void)
+{
+	TRACE_USAGE(0);
+	TRACE_USAGE(1);
+	TRACE_USAGE(2);
+	TRACE_USAGE(3);
+	TRACE_USAGE(4);
+	TRACE_USAGE(5);
+	TRACE_USAGE(6);
+	TRACE_USAGE(7);
+	TRACE_USAGE(8);
+	TRACE_USAGE(9);
+	TRACE_USAGE(10);
+	TRACE_USAGE(11);
+	TRACE_USAGE(12);
 }

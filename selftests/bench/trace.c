@@ -106,4 +106,5 @@ void run_trace(void)
 	TRACE_TRIPS(11, CHAN_KMQ);
 	TRACE_TRIPS(12, CHAN_MQUEUE);
 	trace_groups();
+	trace_ordinary();
 }

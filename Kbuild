@@ -10,7 +10,7 @@ KMQ_VERSION := 1.0.0
 # above.
 
 kmq-entry-y := $(addprefix entry/, \
-	       main.o dev.o ioctl.o conn_file.o queue_file.o put_ioctl.o \
+	       main.o ioctl.o conn_file.o queue_file.o put_ioctl.o \
 	       get_ioctl.o ext.o vec.o window_file.o admin_file.o plain.o \
 	       display_ioctl.o alternate.o)
 
@@ -19,17 +19,20 @@ kmq-calls-y := $(addprefix calls/, \
 	       put_make.o put_place.o put_follow.o cut.o put_room.o put_context.o get.o \
 	       get_window.o get_finish.o get_row.o get_wait.o get_check.o get_want.o \
 	       get_decide.o get_answer.o inquire.o route.o xmit.o dynamic.o \
-	       report.o emit.o trigger.o event.o)
+	       report.o emit.o trigger.o event.o admin.o control.o)
 
 kmq-admin-y := $(addprefix admin/, \
-	       admin.o admin_object.o attr.o display.o cluster.o qmgrs.o relied.o \
-	       resolve.o)
+	       dev.o admin_object.o attr.o display.o cluster.o qmgrs.o relied.o \
+	       resolve.o definition.o edit.o instances.o)
 
 kmq-engine-y := $(addprefix engine/, \
+		class.o segments.o complete.o token.o askers.o names.o state.o \
 		msg.o context.o store.o group.o item.o chain.o search.o mark.o \
 		queue.o run.o handle.o filing.o wait.o dispatch.o cancel.o \
 		signal.o take.o take_end.o overlay.o uow.o conn.o qmgr.o object.o watch.o \
 		window.o account.o owner.o)
+
+kmq-common-y := common/attr_table.o
 
 # KUnit suites of module/tests/.  They are linked with the engine, and with
 # those files of the calls layer that are pure logic, into a module of their
@@ -46,10 +49,10 @@ ccflags-y := -I$(src)/uapi -I$(src)/module -DKMQ_VERSION=\"$(KMQ_VERSION)\"
 
 ifdef KMQ_KUNIT
 obj-m := kmq_kunit.o
-kmq_kunit-y := $(addprefix module/,$(kmq-engine-y) $(kmq-logic-y)) \
+kmq_kunit-y := $(addprefix module/,$(kmq-engine-y) $(kmq-common-y) $(kmq-logic-y)) \
 	       $(addprefix module/tests/,$(kmq-tests-y))
 else
 obj-m := kmq.o
 kmq-y := $(addprefix module/,$(kmq-entry-y) $(kmq-calls-y) $(kmq-admin-y) \
-			    $(kmq-engine-y))
+			    $(kmq-engine-y) $(kmq-common-y))
 endif

@@ -6,7 +6,7 @@
  * takes its place once nothing can fail any more.
  */
 #include <linux/string.h>
-#include "admin/admin.h"
+#include "admin/admin_object.h"
 #include "common/limits.h"
 #include "common/mqi.h"
 #include "engine/object.h"
@@ -206,7 +206,7 @@ void kmq_admin_list_objects_locked(struct kmq_qmgr *qmgr, struct kmq_list *cmd,
 						after))) {
 		after = object->name;
 		cond_resched();
-		if (!kmq_admin_matches(cmd->pattern, object->name))
+		if (!kmq_name_matches(cmd->pattern, object->name))
 			continue;
 		if (cmd->out_count < cmd->count)
 			memcpy(names + cmd->out_count * KMQ_NAME_LEN,

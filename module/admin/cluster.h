@@ -4,23 +4,23 @@
 
 #include <linux/types.h>
 #include <linux/kmq.h>
-#include "admin/resolve.h"
 #include "common/attrs.h"
+#include "common/limits.h"
 
 struct kmq_queue;
 
 /**
- * struct kmq_instances - the instances of a cluster queue
- * @generation: of the clusters, when they were looked for
- * @count: how many
+ * struct kmq_cluster_search - instances that have been found
  * @name: name of the cluster queue
- * @dests: where messages to each of them go
+ * @found: the definitions, referenced, in the order of their queue managers
+ * @count: how many
+ * @limit: look for that many
  */
-struct kmq_instances {
-	u32 generation;
+struct kmq_cluster_search {
+	const u8 *name;
+	struct kmq_queue *found[KMQ_MAX_QMGRS];
 	u32 count;
-	u8 name[KMQ_NAME_LEN];
-	struct kmq_dest dests[];
+	u32 limit;
 };
 
 /**
@@ -36,13 +36,7 @@ static inline bool kmq_is_clustered(const struct kmq_queue_attrs *attrs)
 bool kmq_queue_is_clustered(const struct kmq_queue *queue);
 void kmq_clusters_changed(void);
 struct kmq_queue *kmq_cluster_find_one(const u8 *name);
-struct kmq_instances *kmq_instances_find(const u8 *name);
-void kmq_instances_free(struct kmq_instances *instances);
-bool kmq_instances_are_current(const struct kmq_instances *instances);
-const struct kmq_dest *kmq_instances_by_uid(const struct kmq_instances *in,
-					    u32 uid);
-const struct kmq_dest *kmq_instances_choose(const struct kmq_instances *in,
-					    u32 turn, bool full_too,
-					    u32 *reason);
+u32 kmq_clusters_generation(void);
+u32 kmq_cluster_find(struct kmq_cluster_search *search);
 
 #endif /* KMQ_CLUSTER_H */

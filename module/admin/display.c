@@ -16,11 +16,11 @@
 #include <linux/sched/signal.h>
 #include <linux/string.h>
 #include <linux/uidgid.h>
-#include "admin/admin.h"
 #include "admin/display.h"
 #include "engine/conn.h"
 #include "engine/context.h"
 #include "engine/handle.h"
+#include "engine/names.h"
 #include "engine/signal.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
@@ -148,7 +148,7 @@ int kmq_display_handles(struct kmq_qmgr *qmgr, struct kmq_handles *cmd,
 
 	cmd->out_count = 0;
 	while (queue) {
-		bool more = kmq_admin_matches(cmd->pattern, queue->name) &&
+		bool more = kmq_name_matches(cmd->pattern, queue->name) &&
 			    kmq_display_some(queue, &display);
 
 		if (display.full || fatal_signal_pending(current))

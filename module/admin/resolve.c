@@ -12,6 +12,7 @@
 #include "admin/qmgrs.h"
 #include "admin/resolve.h"
 #include "common/mqi.h"
+#include "engine/names.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
 

@@ -4,11 +4,13 @@
  * by MQCLOSE (objects.md section 5, table of section 6).
  */
 #include <linux/string.h>
-#include "admin/admin.h"
+#include "admin/attr.h"
+#include "admin/definition.h"
 #include "admin/relied.h"
 #include "calls/call.h"
 #include "calls/dynamic.h"
 #include "engine/account.h"
+#include "engine/names.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
 

@@ -12,17 +12,15 @@
 #include <linux/math64.h>
 #include <linux/string.h>
 #include <linux/time.h>
+#include "admin/dev.h"
 #include "admin/resolve.h"
-#include "calls/event.h"
 #include "calls/emit.h"
-#include "calls/trigger.h"
 #include "calls/xmit.h"
 #include "common/mqi.h"
 #include "engine/context.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
 #include "engine/uow.h"
-#include "entry/dev.h"
 
 #define KMQ_DLH_LENGTH	172
 
@@ -117,7 +115,7 @@ static void kmq_emit_admit(struct kmq_queue *queue, struct kmq_msg *msg,
 
 /* Place a message uncommitted. Return: 0, and it is the unit's; or why not. */
 static u32 kmq_emit_place(struct kmq_queue *queue, struct kmq_msg *msg,
-			  bool quiet, struct kmq_unit *unit)
+			  kmq_emit_follow_t follow, struct kmq_unit *unit)
 {
 	struct kmq_uow_queue *part = kmq_uow_join(unit, queue);
 	enum kmq_due due = KMQ_DUE_NONE;
@@ -130,16 +128,14 @@ static u32 kmq_emit_place(struct kmq_queue *queue, struct kmq_msg *msg,
 		msg->md.priority = queue->attrs.def_priority;
 	reason = kmq_emit_check(queue, msg);
 	if (!reason) {
-		if (unlikely(queue->watch) && !quiet)
+		if (unlikely(queue->watch) && follow)
 			due = kmq_watch_put_locked(queue, kmq_msg_priority(msg),
 						   1);
 		kmq_emit_admit(queue, msg, part);
 	}
 	mutex_unlock(&queue->lock);
-	if (!quiet)
-		kmq_event_send(queue);
-	if (due)
-		kmq_trigger_add(queue, due, unit);
+	if (follow)
+		follow(queue, due, unit);
 	return reason;
 }
 
@@ -177,7 +173,7 @@ static struct kmq_msg *kmq_emit_wrap(struct kmq_qmgr *qmgr,
 }
 
 static u32 kmq_emit_remote(struct kmq_qmgr *qmgr, const struct kmq_dest *dest,
-			   bool quiet, struct kmq_msg *msg,
+			   kmq_emit_follow_t follow, struct kmq_msg *msg,
 			   struct kmq_unit *unit)
 {
 	struct kmq_msg *travels = kmq_emit_wrap(qmgr, dest, msg);
@@ -185,13 +181,14 @@ static u32 kmq_emit_remote(struct kmq_qmgr *qmgr, const struct kmq_dest *dest,
 
 	if (!travels)
 		return MQRC_STORAGE_NOT_AVAILABLE;
-	reason = kmq_emit_place(dest->queue, travels, quiet, unit);
+	reason = kmq_emit_place(dest->queue, travels, follow, unit);
 	kmq_msg_free(reason ? travels : msg);
 	return reason;
 }
 
 static u32 kmq_emit_target(struct kmq_qmgr *qmgr,
-			   const struct kmq_target *target, bool quiet,
+			   const struct kmq_target *target,
+			   kmq_emit_follow_t follow,
 			   struct kmq_msg *msg, struct kmq_unit *unit)
 {
 	struct kmq_dest dest;
@@ -202,8 +199,8 @@ static u32 kmq_emit_target(struct kmq_qmgr *qmgr,
 	if (!reason)
 		reason =
 			dest.remote
-				? kmq_emit_remote(qmgr, &dest, quiet, msg, unit)
-				: kmq_emit_place(dest.queue, msg, quiet, unit);
+				? kmq_emit_remote(qmgr, &dest, follow, msg, unit)
+				: kmq_emit_place(dest.queue, msg, follow, unit);
 	kmq_dest_put(&dest);
 	return reason;
 }
@@ -230,7 +227,7 @@ u32 kmq_emit(struct kmq_qmgr *qmgr, const struct kmq_emit_to *to,
 	if (to->putter && !kmq_dev_may_open(target.node, to->putter))
 		reason = MQRC_NOT_AUTHORIZED;
 	else
-		reason = kmq_emit_target(qmgr, &target, to->quiet, msg, unit);
+		reason = kmq_emit_target(qmgr, &target, to->follow, msg, unit);
 	kmq_queue_put(target.node);
 	return reason;
 }
@@ -311,7 +308,7 @@ u32 kmq_emit_to_dlq(struct kmq_qmgr *qmgr, const struct kmq_emit_to *to,
 	const struct kmq_emit_to dead_letter_q = {
 		.q = name,
 		.qmgr = qmgr->name,
-		.quiet = to->quiet,
+		.follow = to->follow,
 	};
 	struct kmq_msg *dead;
 

@@ -3,24 +3,29 @@
 #define KMQ_EMIT_H
 
 #include <linux/types.h>
+#include "engine/watch.h"
 
 struct cred;
 struct kmq_msg;
 struct kmq_qmgr;
 struct kmq_unit;
 
+typedef void (*kmq_emit_follow_t)(struct kmq_queue *queue, enum kmq_due due,
+				  struct kmq_unit *unit);
+
 /**
  * struct kmq_emit_to - where a message is to go
  * @q: name of the queue, blank padded
  * @qmgr: name of its queue manager, blank padded
  * @putter: who must be allowed to open what is found, or NULL
- * @quiet: what comes there causes no triggers and no events
+ * @follow: makes the events and the trigger message that its arrival causes, with
+ *	no lock held; NULL: it causes none
  */
 struct kmq_emit_to {
 	const u8 *q;
 	const u8 *qmgr;
 	const struct cred *putter;
-	bool quiet;
+	kmq_emit_follow_t follow;
 };
 
 struct kmq_msg *kmq_emit_make(struct kmq_qmgr *qmgr, u32 length,

@@ -137,7 +137,6 @@ static void kmq_event_emit(struct kmq_qmgr *qmgr, const char *q,
 	struct kmq_emit_to to = {
 		.q = name,
 		.qmgr = qmgr->name,
-		.quiet = true,
 	};
 	struct kmq_unit unit;
 	struct kmq_msg *msg;

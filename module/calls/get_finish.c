@@ -7,6 +7,7 @@
 #include "calls/get_finish.h"
 #include "calls/report.h"
 #include "engine/context.h"
+#include "engine/item.h"
 #include "engine/queue.h"
 
 /**

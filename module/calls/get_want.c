@@ -4,7 +4,9 @@
  * sections 5 to 9).
  */
 #include "calls/get_want.h"
+#include "common/id.h"
 #include "engine/queue.h"
+#include "engine/token.h"
 
 /**
  * kmq_get_want_fields - ask for group fields and token as a get has them (G-MAT-1)

@@ -3,6 +3,7 @@
 #define KMQ_GET_WANT_H
 
 #include "calls/get_run.h"
+#include "common/id.h"
 
 /* Steps that make a get ask for more than identifiers. */
 #define KMQ_GET_PARTICULAR	(KMQ_GET_BROWSE | KMQ_GET_CURSOR | \

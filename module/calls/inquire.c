@@ -4,10 +4,12 @@
  */
 #include <linux/string.h>
 #include "admin/attr.h"
+#include "admin/definition.h"
 #include "admin/resolve.h"
 #include "calls/call.h"
 #include "calls/trigger.h"
 #include "common/limits.h"
+#include "engine/names.h"
 #include "engine/object.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
@@ -213,45 +215,6 @@ static u32 kmq_set_all(struct kmq_attrs_call *call,
 		kmq_attr_set(attrs, desc, &value);
 	}
 	return MQRC_NONE;
-}
-
-/**
- * kmq_definition_place_locked - where gets wait that go through a definition
- * @named: definition; the names are locked
- *
- * Return: the queue, referenced, or NULL: there is none now.
- */
-struct kmq_queue *kmq_definition_place_locked(struct kmq_queue *named)
-{
-	struct kmq_queue *queue = named;
-
-	if (named->type == MQQT_ALIAS)
-		queue = kmq_resolve_base_locked(named);
-	return queue ? kmq_queue_get(queue) : NULL;
-}
-
-/**
- * kmq_definition_tell - tell who waits or polls that attributes have changed
- * @named: definition, after kmq_qmgr_changed(); nothing is locked
- * @place: where gets wait, found under the same locks as the change was made;
- *	the reference is given back
- *
- * Gets through an alias that is get-inhibited now end. Whether a file is
- * readable or writable may have changed either way.
- */
-void kmq_definition_tell(struct kmq_queue *named, struct kmq_queue *place)
-{
-	wake_up_all(&named->poll);
-	if (!place)
-		return;
-	kmq_queue_lock(place);
-	if (place != named && READ_ONCE(named->attrs.inhibit_get))
-		kmq_waiters_cancel_named_locked(place, named,
-						KMQ_CANCEL_INHIBITED);
-	if (place != named)
-		wake_up_all(&place->poll);
-	mutex_unlock(&place->lock);
-	kmq_queue_put(place);
 }
 
 /* Return: 0 or the reason; with 0 @place is set, see kmq_definition_tell(). */

@@ -6,12 +6,13 @@
 #include <linux/cred.h>
 #include <linux/string.h>
 #include <linux/ktime.h>
+#include "admin/dev.h"
 #include "calls/call.h"
 #include "calls/put.h"
 #include "engine/context.h"
+#include "engine/names.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
-#include "entry/dev.h"
 
 static void kmq_put_set_identity(struct kmq_context *to,
 				 const struct kmq_context *from)

@@ -7,6 +7,7 @@
 #include "calls/call.h"
 #include "calls/put.h"
 #include "calls/put_group.h"
+#include "common/id.h"
 #include "common/limits.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"

@@ -3,6 +3,7 @@
 #define KMQ_PUT_MAKE_H
 
 #include "calls/call.h"
+#include "common/id.h"
 #include "common/mqi.h"
 #include "engine/conn.h"
 #include "engine/store.h"

@@ -10,7 +10,9 @@
 #include <linux/slab.h>
 #include <linux/string.h>
 #include "calls/emit.h"
+#include "calls/event.h"
 #include "calls/report.h"
+#include "calls/trigger.h"
 #include "common/mqi.h"
 #include "engine/context.h"
 #include "engine/qmgr.h"
@@ -180,6 +182,14 @@ static struct kmq_msg *kmq_report_make(struct kmq_qmgr *qmgr,
 	return NULL;
 }
 
+static void kmq_report_follow(struct kmq_queue *queue, enum kmq_due due,
+			      struct kmq_unit *unit)
+{
+	kmq_event_send(queue);
+	if (due)
+		kmq_trigger_add(queue, due, unit);
+}
+
 /**
  * kmq_report_put - make a report and put it, uncommitted
  * @qmgr: queue manager
@@ -202,7 +212,7 @@ u32 kmq_report_put(struct kmq_qmgr *qmgr, const struct kmq_report_on *on,
 	const struct kmq_reply *reply = on->msgs[0]->reply;
 	bool persistent = on->msgs[0]->persistent;
 	struct kmq_msg *report;
-	struct kmq_emit_to to = {};
+	struct kmq_emit_to to = { .follow = kmq_report_follow };
 	u32 reason;
 
 	if (!reply)

@@ -6,6 +6,7 @@
  */
 #include <linux/string.h>
 #include "admin/cluster.h"
+#include "admin/instances.h"
 #include "calls/call.h"
 #include "calls/route.h"
 #include "engine/qmgr.h"

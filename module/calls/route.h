@@ -3,6 +3,7 @@
 #define KMQ_ROUTE_H
 
 #include <linux/types.h>
+#include "admin/instances.h"
 #include "admin/resolve.h"
 #include "engine/handle.h"
 #include "engine/queue.h"

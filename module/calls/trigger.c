@@ -17,6 +17,7 @@
 #include "calls/emit.h"
 #include "calls/trigger.h"
 #include "common/mqi.h"
+#include "engine/names.h"
 #include "engine/object.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
@@ -129,7 +130,6 @@ static u32 kmq_trigger_emit(struct kmq_qmgr *qmgr,
 	struct kmq_emit_to to = {
 		.q = spec->initiation_q,
 		.qmgr = qmgr->name,
-		.quiet = true,
 	};
 	u32 reason = kmq_emit(qmgr, &to, msg, made);
 

@@ -6,8 +6,8 @@
 #include <linux/sched.h>
 #include "common/limits.h"
 #include "engine/chain.h"
+#include "engine/class.h"
 #include "engine/item.h"
-#include "engine/store.h"
 
 /**
  * kmq_chain_evaluate - does a complete chain begin with a segment

@@ -7,12 +7,22 @@
 #include <linux/sched.h>
 #include <linux/slab.h>
 #include <linux/timekeeping.h>
+#include "common/id.h"
 #include "engine/conn.h"
 #include "engine/context.h"
 #include "engine/handle.h"
+#include "engine/names.h"
 #include "engine/owner.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
+
+static void kmq_conn_orphaned(struct kmq_owned *owned)
+{
+	struct kmq_conn *conn = container_of(owned, struct kmq_conn, owned);
+
+	kmq_conn_break(conn);
+	kmq_conn_put(conn);
+}
 
 /**
  * kmq_conn_alloc - make a connection
@@ -32,7 +42,9 @@ struct kmq_conn *kmq_conn_alloc(struct kmq_qmgr *qmgr)
 	kref_init(&conn->ref);
 	conn->qmgr = kmq_qmgr_get(qmgr);
 	INIT_LIST_HEAD(&conn->handles);
-	INIT_LIST_HEAD(&conn->owner_link);
+	INIT_LIST_HEAD(&conn->owned.link);
+	conn->owned.ref = &conn->ref;
+	conn->owned.end = kmq_conn_orphaned;
 	RB_CLEAR_NODE(&conn->node);
 	INIT_LIST_HEAD(&conn->windows);
 	mutex_init(&conn->windows_lock);
@@ -194,7 +206,7 @@ int kmq_conn_establish(struct kmq_conn *conn)
 	/* Whoever closes a file of the connection looks at it at any time. */
 	smp_store_release(&conn->owner, owner);
 	if (!conn->plain)
-		kmq_owner_add(owner, conn);
+		kmq_owner_add(owner, &conn->owned);
 	conn->thread = get_pid(task_pid(current));
 	conn->since = ktime_get_real_ns();
 	mutex_lock(&conn->qmgr->conns_lock);
@@ -397,7 +409,7 @@ static void kmq_conn_set_broken(struct kmq_conn *conn)
 	WRITE_ONCE(conn->broken, true);
 	smp_mb(); /* Pairs with the one in kmq_conn_wait_begin(). */
 	kmq_conn_cancel_wait(conn);
-	kmq_owner_del(conn);
+	kmq_owner_del(&conn->owned);
 }
 
 /**
@@ -455,7 +467,7 @@ static void kmq_conn_release(struct kref *ref)
 	if (conn->context)
 		kmq_context_put(conn->context);
 	put_pid(conn->thread);
-	kmq_owner_del(conn);
+	kmq_owner_del(&conn->owned);
 	if (conn->owner)
 		kmq_owner_put(conn->owner);
 	mutex_destroy(&conn->windows_lock);

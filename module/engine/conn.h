@@ -67,7 +67,7 @@ struct pid;
  * @node: in kmq_qmgr.conns while connected
  * @owner: process that connected, referenced; ends the connection unless it is
  *	@plain, see kmq_conn_is_broken()
- * @owner_link: in kmq_owner.conns until it is broken
+ * @owned: in kmq_owner.conns until it is broken
  * @thread: thread that connected, referenced
  * @since: CLOCK_REALTIME, ns, when it connected
  * @context: default context of its messages
@@ -96,7 +96,7 @@ struct kmq_conn {
 	bool plain;
 	struct rb_node node;
 	struct kmq_owner *owner;
-	struct list_head owner_link;
+	struct kmq_owned owned;
 	struct pid *thread;
 	u64 since;
 	struct kmq_context_ref *context;

@@ -14,8 +14,11 @@
 #include <linux/ktime.h>
 #include <linux/poll.h>
 #include <linux/sched.h>
+#include "engine/askers.h"
 #include "engine/choose.h"
+#include "engine/complete.h"
 #include "engine/handle.h"
+#include "engine/item.h"
 #include "engine/signal.h"
 #include "engine/overlay.h"
 #include "engine/qmgr.h"

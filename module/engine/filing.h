@@ -96,30 +96,14 @@ struct kmq_file {
 	struct rb_root askers;
 };
 
-#define KMQ_ASKS	4
-
-/**
- * struct kmq_asks - the askers that a change of a group concerns
- * @next: of each kind the one whose turn is next, or NULL
- */
-struct kmq_asks {
-	struct kmq_waiter *next[KMQ_ASKS];
-};
-
 bool kmq_filing_any(const struct kmq_waiter *waiter);
-bool kmq_waiter_has_own(const struct kmq_waiter *waiter);
 void kmq_file_init(struct kmq_file *file);
 void kmq_file_add(struct kmq_file *file, struct kmq_waiter *waiter);
 void kmq_file_del(struct kmq_file *file, struct kmq_waiter *waiter);
-void kmq_file_own(struct kmq_file *file, struct kmq_waiter *waiter);
 struct kmq_waiter *kmq_file_first(const struct kmq_file *file);
 struct kmq_waiter *kmq_file_behind(const struct kmq_file *file,
 				   const struct kmq_waiter *waiter);
 struct kmq_waiter *kmq_file_next(const struct kmq_file *file,
 				 const struct kmq_msg *msg, u64 ticket);
-void kmq_asks_begin(struct kmq_asks *asks, const struct kmq_file *file,
-		    const u8 *group_id, bool rose);
-struct kmq_waiter *kmq_asks_first(const struct kmq_asks *asks);
-void kmq_asks_pass(struct kmq_asks *asks, const struct kmq_waiter *waiter);
 
 #endif /* KMQ_FILING_H */

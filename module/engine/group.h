@@ -116,23 +116,7 @@ void kmq_group_spare_free(struct kmq_store *store);
 void kmq_group_attach(struct kmq_store *store, struct kmq_msg *msg);
 void kmq_group_detach(struct kmq_store *store, struct kmq_msg *msg);
 bool kmq_group_leave(struct kmq_msg *msg);
-void kmq_group_add(struct kmq_store *store, struct kmq_msg *msg);
-void kmq_group_del(struct kmq_store *store, struct kmq_msg *msg);
 
 struct kmq_group *kmq_group_find(const struct kmq_store *store, const u8 *id);
-struct kmq_msg *kmq_group_next(const struct kmq_group *group, u64 from);
-struct kmq_msg *kmq_group_item(const struct kmq_group *group, s32 seq,
-			       s32 offset, u64 from);
-bool kmq_group_settle(struct kmq_group *group);
-bool kmq_groups_settle(struct kmq_store *store, u32 steps);
-bool kmq_group_rise(struct kmq_store *store, struct kmq_group *group,
-		    u32 steps);
-bool kmq_group_may_hold(const struct kmq_group *group, int level);
-
-int kmq_member_level(const struct kmq_msg *msg);
-int kmq_member_file_level(const struct kmq_msg *msg);
-struct kmq_msg *kmq_segment_next(const struct kmq_msg *msg);
-bool kmq_segments_whole(struct kmq_store *store, const struct kmq_msg *first);
-s32 kmq_segment_length(const struct kmq_msg *msg);
 
 #endif /* KMQ_GROUP_H */

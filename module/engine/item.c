@@ -371,6 +371,44 @@ static struct kmq_member *kmq_item_of_kind(const struct kmq_group *group,
 }
 
 /**
+ * kmq_segment_length - bytes of the logical message a segment stands for
+ * @msg: a segment
+ *
+ * Return: its data length, for a report the length of the segment it is about
+ * (M-SEG-2).
+ */
+s32 kmq_segment_length(const struct kmq_msg *msg)
+{
+	if (kmq_msg_is_report(msg))
+		return msg->member->original_length;
+	return msg->length;
+}
+
+/**
+ * kmq_group_next - first message of a group in physical order
+ * @group: the group
+ * @from: smallest key that will do
+ */
+struct kmq_msg *kmq_group_next(const struct kmq_group *group, u64 from)
+{
+	struct rb_node *node = group->order.root.rb_node;
+	struct kmq_msg *found = NULL;
+
+	while (node) {
+		struct kmq_msg *msg =
+			rb_entry(node, struct kmq_member, order_node)->msg;
+
+		if (msg->key >= from) {
+			found = msg;
+			node = node->rb_left;
+		} else {
+			node = node->rb_right;
+		}
+	}
+	return found;
+}
+
+/**
  * kmq_group_item - the message at a certain place in a group
  * @group: the group
  * @seq: MsgSeqNumber

@@ -13,6 +13,7 @@
 #include <linux/sched.h>
 #include <linux/slab.h>
 #include <linux/ktime.h>
+#include "engine/class.h"
 #include "engine/handle.h"
 #include "engine/mark.h"
 #include "engine/queue.h"

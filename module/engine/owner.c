@@ -11,7 +11,6 @@
 #include <linux/sched.h>
 #include <linux/sched/signal.h>
 #include <linux/slab.h>
-#include "engine/conn.h"
 #include "engine/owner.h"
 
 #define KMQ_OWNER_BITS	8
@@ -55,16 +54,15 @@ bool kmq_owner_is_ending(const struct kmq_owner *owner)
 }
 
 /* The next one of a process that is gone, referenced. */
-static struct kmq_conn *kmq_owner_take(struct kmq_owner *owner)
+static struct kmq_owned *kmq_owner_take(struct kmq_owner *owner)
 {
-	struct kmq_conn *conn = NULL;
+	struct kmq_owned *conn = NULL;
 
 	mutex_lock(&kmq_owners_lock);
 	while (!conn && !list_empty(&owner->conns)) {
-		conn = list_first_entry(&owner->conns, struct kmq_conn,
-					owner_link);
-		list_del_init(&conn->owner_link);
-		if (!kref_get_unless_zero(&conn->ref))
+		conn = list_first_entry(&owner->conns, struct kmq_owned, link);
+		list_del_init(&conn->link);
+		if (!kref_get_unless_zero(conn->ref))
 			conn = NULL;
 	}
 	mutex_unlock(&kmq_owners_lock);
@@ -74,11 +72,10 @@ static struct kmq_conn *kmq_owner_take(struct kmq_owner *owner)
 static void kmq_owner_end(struct work_struct *work)
 {
 	struct kmq_owner *owner = container_of(work, struct kmq_owner, work);
-	struct kmq_conn *conn;
+	struct kmq_owned *conn;
 
 	while ((conn = kmq_owner_take(owner))) {
-		kmq_conn_break(conn);
-		kmq_conn_put(conn);
+		conn->end(conn);
 		cond_resched();
 	}
 	kmq_owner_put(owner);
@@ -190,10 +187,10 @@ void kmq_owner_put(struct kmq_owner *owner)
  * @owner: the calling process
  * @conn: new connection
  */
-void kmq_owner_add(struct kmq_owner *owner, struct kmq_conn *conn)
+void kmq_owner_add(struct kmq_owner *owner, struct kmq_owned *conn)
 {
 	mutex_lock(&kmq_owners_lock);
-	list_add_tail(&conn->owner_link, &owner->conns);
+	list_add_tail(&conn->link, &owner->conns);
 	mutex_unlock(&kmq_owners_lock);
 }
 
@@ -201,9 +198,9 @@ void kmq_owner_add(struct kmq_owner *owner, struct kmq_conn *conn)
  * kmq_owner_del - a connection has ended
  * @conn: the connection, whether kmq_owner_add() was called or not
  */
-void kmq_owner_del(struct kmq_conn *conn)
+void kmq_owner_del(struct kmq_owned *conn)
 {
 	mutex_lock(&kmq_owners_lock);
-	list_del_init(&conn->owner_link);
+	list_del_init(&conn->link);
 	mutex_unlock(&kmq_owners_lock);
 }

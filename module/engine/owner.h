@@ -8,7 +8,6 @@
 #include <linux/wait.h>
 #include <linux/workqueue.h>
 
-struct kmq_conn;
 struct pid;
 
 /**
@@ -32,7 +31,7 @@ struct pid;
  * @gone: all its threads have ended or are about to
  * @ref: its connections, the work
  * @pid: the process, referenced
- * @conns: struct kmq_conn that end with it, by owner_link
+ * @conns: struct kmq_owned that end with it
  * @wait: in pid->wait_pidfd
  * @work: ends the connections
  * @link: in the table of owners
@@ -47,12 +46,24 @@ struct kmq_owner {
 	struct hlist_node link;	/* likewise */
 };
 
+/**
+ * struct kmq_owned - a connection as its process knows it
+ * @link: in kmq_owner.conns, or empty
+ * @ref: counts its references
+ * @end: ends it, and gives back the reference that was taken for that
+ */
+struct kmq_owned {
+	struct list_head link;
+	struct kref *ref;
+	void (*end)(struct kmq_owned *conn);
+};
+
 int kmq_owners_create(void);
 void kmq_owners_destroy(void);
 struct kmq_owner *kmq_owner_of_caller(void);
 void kmq_owner_put(struct kmq_owner *owner);
-void kmq_owner_add(struct kmq_owner *owner, struct kmq_conn *conn);
-void kmq_owner_del(struct kmq_conn *conn);
+void kmq_owner_add(struct kmq_owner *owner, struct kmq_owned *conn);
+void kmq_owner_del(struct kmq_owned *conn);
 bool kmq_owner_is_ending(const struct kmq_owner *owner);
 
 #endif /* KMQ_OWNER_H */

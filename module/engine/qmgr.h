@@ -128,17 +128,6 @@ kmq_qmgr_make_id(const struct kmq_qmgr *qmgr, u64 number, u8 *id)
 
 void kmq_qmgr_new_id(struct kmq_qmgr *qmgr, u8 *id);
 u64 kmq_qmgr_new_numbers(struct kmq_qmgr *qmgr, u32 count);
-struct kmq_queue *kmq_qmgr_find_locked(struct kmq_qmgr *qmgr, const u8 *name);
-struct kmq_queue *kmq_qmgr_next_locked(struct kmq_qmgr *qmgr, const u8 *after);
-int kmq_qmgr_add_locked(struct kmq_qmgr *qmgr, struct kmq_queue *queue);
-void kmq_qmgr_del_locked(struct kmq_qmgr *qmgr, struct kmq_queue *queue);
-void kmq_queue_lock_named(struct kmq_queue *queue);
-void kmq_queue_unlock_named(struct kmq_queue *queue);
-void kmq_qmgr_watch(struct kmq_qmgr *qmgr);
-void kmq_qmgr_set_state(struct kmq_qmgr *qmgr, u32 state);
-struct kmq_queue *kmq_qmgr_find(struct kmq_qmgr *qmgr, const u8 *name);
-struct kmq_queue *kmq_qmgr_following(struct kmq_qmgr *qmgr,
-				     struct kmq_queue *queue);
 
 /* Are two names of KMQ_NAME_LEN bytes the same? */
 static inline bool kmq_name_equal(const u8 *a, const u8 *b)
@@ -160,5 +149,6 @@ static inline bool kmq_name_is_blank(const u8 *name)
 
 bool kmq_name_is_valid(const u8 *name);
 void kmq_name_pad(u8 *name, size_t size);
+bool kmq_name_matches(const u8 *pattern, const u8 *name);
 
 #endif /* KMQ_QMGR_H */

@@ -5,6 +5,10 @@
  */
 #include <linux/bits.h>
 #include <linux/sched.h>
+#include "common/id.h"
+#include "engine/class.h"
+#include "engine/complete.h"
+#include "engine/item.h"
 #include "engine/mark.h"
 #include "engine/search.h"
 #include "engine/store.h"

@@ -3,6 +3,7 @@
 #define KMQ_SEARCH_H
 
 #include <linux/types.h>
+#include "engine/complete.h"
 #include "engine/msg.h"
 #include "engine/store.h"
 

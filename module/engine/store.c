@@ -3,46 +3,13 @@
  * The store: the messages of a queue that everybody may see, in every order in
  * which they can be asked for. Guarded by the lock of the queue.
  */
-#include <linux/random.h>
 #include <linux/sched.h>
 #include <linux/string.h>
 #include "common/compat.h"
+#include "common/id.h"
+#include "engine/class.h"
+#include "engine/complete.h"
 #include "engine/store.h"
-
-#define kmq_msg_of(node, member) rb_entry(node, struct kmq_msg, member)
-
-/**
- * kmq_id_compare - order two identifiers as strings of bytes
- * @a: KMQ_ID_LEN bytes
- * @b: KMQ_ID_LEN bytes
- *
- * Generated identifiers ascend in this order, which makes the newest one the
- * last of the tree.
- */
-int kmq_id_compare(const u8 *a, const u8 *b)
-{
-	unsigned int i;
-
-	for (i = 0; i < KMQ_ID_LEN; i += sizeof(u64)) {
-		u64 x = get_unaligned_be64(a + i);
-		u64 y = get_unaligned_be64(b + i);
-
-		if (x != y)
-			return x < y ? -1 : 1;
-	}
-	return 0;
-}
-
-bool kmq_id_is_null(const u8 *id)
-{
-	return !(get_unaligned((u64 *)id) | get_unaligned((u64 *)(id + 8)) |
-		 get_unaligned((u64 *)(id + 16)));
-}
-
-static bool kmq_order_less(const struct rb_node *a, const struct rb_node *b)
-{
-	return kmq_msg_of(a, order_node)->key < kmq_msg_of(b, order_node)->key;
-}
 
 static bool kmq_msg_id_less(const struct rb_node *a, const struct rb_node *b)
 {
@@ -72,42 +39,6 @@ static bool kmq_expiry_less(const struct rb_node *a, const struct rb_node *b)
 	return x->msg->key < y->msg->key;
 }
 
-static u8 kmq_msg_class(const struct kmq_msg *msg)
-{
-	const struct kmq_member *member = msg->member;
-	int kind = KMQ_KIND_HEAD;
-
-	if (!member)
-		return KMQ_CLASS_PLAIN + msg->co_op_mark;
-	if (member->offset)
-		kind = KMQ_KIND_REST;
-	else if (member->seq != 1)
-		kind = KMQ_KIND_FIRST;
-	return KMQ_CLASS(kind, kmq_member_file_level(msg), msg->co_op_mark);
-}
-
-static void kmq_store_file(struct kmq_store *store, struct kmq_msg *msg,
-			   u8 class)
-{
-	msg->class = class;
-	kmq_tree_add(&store->order[class], &msg->order_node, kmq_order_less);
-	store->filled |= BIT(class);
-	if (KMQ_CLASS_LEVEL(class) < KMQ_LEVEL_GROUP)
-		msg->member->group->low[KMQ_CLASS_LEVEL(class)]++;
-}
-
-static void kmq_store_unfile(struct kmq_store *store, struct kmq_msg *msg)
-{
-	u8 class = msg->class;
-
-	msg->class = KMQ_CLASS_NONE;
-	kmq_tree_del(&store->order[class], &msg->order_node);
-	if (kmq_tree_empty(&store->order[class]))
-		store->filled &= ~BIT(class);
-	if (KMQ_CLASS_LEVEL(class) < KMQ_LEVEL_GROUP)
-		msg->member->group->low[KMQ_CLASS_LEVEL(class)]--;
-}
-
 /**
  * kmq_store_init - make an empty store of zeroed memory
  * @store: the store
@@ -118,24 +49,6 @@ void kmq_store_init(struct kmq_store *store)
 	INIT_LIST_HEAD(&store->unsettled);
 	INIT_LIST_HEAD(&store->rising);
 	store->rise_steps = KMQ_AT_ONCE;
-}
-
-/**
- * kmq_store_refile - bring a message into the class it now belongs to
- * @store: the store
- * @msg: a message in it; one that is just being added is left alone
- */
-void kmq_store_refile(struct kmq_store *store, struct kmq_msg *msg)
-{
-	u8 class;
-
-	if (msg->class == KMQ_CLASS_NONE)
-		return;
-	class = kmq_msg_class(msg);
-	if (class == msg->class)
-		return;
-	kmq_store_unfile(store, msg);
-	kmq_store_file(store, msg, class);
 }
 
 /* Into the trees of identifiers: by MsgId only if somebody asks, no null ones. */
@@ -482,43 +395,4 @@ u64 kmq_store_deadline(const struct kmq_store *store)
 						  struct kmq_expiry, node);
 
 	return expiry ? expiry->deadline : U64_MAX;
-}
-
-/*
- * Message tokens (M-ID-9): a number of this load of the module, a number of the
- * queue, and the order key. The key finds the message without an index.
- */
-u32 kmq_token_instance;
-
-void kmq_token_new_instance(void)
-{
-	kmq_token_instance = get_random_u32() | 1;
-}
-
-/**
- * kmq_token_make - the token of a message
- * @token: KMQ_TOKEN_LEN bytes
- * @queue_uid: number of its queue
- * @msg: message
- */
-void kmq_token_make(u8 *token, u32 queue_uid, const struct kmq_msg *msg)
-{
-	put_unaligned_be32(kmq_token_instance, token);
-	put_unaligned_be32(queue_uid, token + 4);
-	put_unaligned_be64(msg->key, token + 8);
-}
-
-/**
- * kmq_token_key - the order key a token stands for
- * @token: KMQ_TOKEN_LEN bytes
- * @queue_uid: number of the queue it is looked for on
- *
- * Return: the key, or 0, which no message has, if it is not from that queue.
- */
-u64 kmq_token_key(const u8 *token, u32 queue_uid)
-{
-	if (get_unaligned_be32(token) != kmq_token_instance ||
-	    get_unaligned_be32(token + 4) != queue_uid)
-		return 0;
-	return get_unaligned_be64(token + 8);
 }

@@ -107,13 +107,6 @@ static inline struct kmq_msg *kmq_store_plain_next(const struct kmq_msg *msg)
 			     order_node);
 }
 
-/* To be called before anything is asked about completeness. */
-static inline void kmq_store_settle(struct kmq_store *store)
-{
-	if (unlikely(!list_empty(&store->unsettled)))
-		kmq_groups_settle(store, U32_MAX);
-}
-
 void kmq_store_init(struct kmq_store *store);
 void kmq_store_add(struct kmq_store *store, struct kmq_msg *msg);
 void kmq_store_del(struct kmq_store *store, struct kmq_msg *msg);
@@ -122,7 +115,6 @@ void kmq_store_add_run(struct kmq_store *store, struct kmq_msg **msgs,
 void kmq_store_del_run(struct kmq_store *store, struct kmq_msg **msgs,
 		       u32 count);
 struct kmq_msg *kmq_store_plain_first(const struct kmq_store *store);
-void kmq_store_refile(struct kmq_store *store, struct kmq_msg *msg);
 struct kmq_msg *kmq_store_find(const struct kmq_store *store, u64 key);
 struct kmq_msg *kmq_store_next(const struct kmq_store *store, u32 classes,
 			       u64 from);
@@ -134,28 +126,5 @@ struct kmq_msg *kmq_store_expired(const struct kmq_store *store, u64 now);
 u64 kmq_store_deadline(const struct kmq_store *store);
 bool kmq_store_has_live(const struct kmq_store *store, u64 now);
 bool kmq_store_index_msg_ids(struct kmq_store *store, u32 steps);
-
-u64 kmq_token_key(const u8 *token, u32 queue_uid);
-
-/* The token of a message on a queue, to user space, within an access window. */
-#define kmq_token_put_user(token, msg, fault) do {			\
-	u8 __user *_token = (token);					\
-									\
-	unsafe_put_user(cpu_to_be32(kmq_token_instance),		\
-			(__be32 __user *)_token, fault);		\
-	unsafe_put_user(cpu_to_be32((msg)->queue->uid),			\
-			(__be32 __user *)(_token + 4), fault);		\
-	unsafe_put_user(cpu_to_be64((msg)->key),			\
-			(__be64 __user *)(_token + 8), fault);		\
-} while (0)
-
-/* Tells the tokens of this loading of the module from others. */
-extern u32 kmq_token_instance;
-
-void kmq_token_make(u8 *token, u32 queue_uid, const struct kmq_msg *msg);
-void kmq_token_new_instance(void);
-
-int kmq_id_compare(const u8 *a, const u8 *b);
-bool kmq_id_is_null(const u8 *id);
 
 #endif /* KMQ_STORE_H */

@@ -11,9 +11,11 @@
 #include <linux/sched.h>
 #include <linux/slab.h>
 #include <linux/ktime.h>
+#include "engine/complete.h"
 #include "engine/handle.h"
 #include "engine/mark.h"
 #include "engine/run.h"
+#include "engine/segments.h"
 #include "engine/signal.h"
 #include "engine/overlay.h"
 #include "engine/queue.h"

@@ -30,6 +30,7 @@
 #include <linux/sched/signal.h>
 #include <linux/sched/stat.h>
 #include <linux/sched/task.h>
+#include "engine/askers.h"
 #include "engine/handle.h"
 #include "engine/queue.h"
 #include "engine/search.h"

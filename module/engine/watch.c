@@ -21,7 +21,7 @@
 #include <linux/math64.h>
 #include <linux/rbtree.h>
 #include <linux/string.h>
-#include "admin/attr.h"
+#include "common/attr_table.h"
 #include "common/limits.h"
 #include "common/mqi.h"
 #include "engine/qmgr.h"

@@ -8,13 +8,13 @@
 #include <linux/slab.h>
 #include <linux/uaccess.h>
 #include <linux/uidgid.h>
-#include "admin/admin.h"
-#include "admin/qmgrs.h"
+#include "admin/dev.h"
+#include "calls/admin.h"
 #include "calls/call.h"
+#include "calls/control.h"
 #include "common/limits.h"
 #include "engine/object.h"
 #include "engine/qmgr.h"
-#include "entry/dev.h"
 #include "entry/ioctl.h"
 
 static int kmq_admin_info(struct file *file, union kmq_command *cmd)

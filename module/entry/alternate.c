@@ -11,10 +11,10 @@
 #include <linux/err.h>
 #include <linux/fs.h>
 #include <linux/uaccess.h>
+#include "admin/dev.h"
 #include "calls/call.h"
 #include "engine/queue.h"
 #include "entry/alternate.h"
-#include "entry/dev.h"
 
 /**
  * kmq_file_is_owner - does the node belong to the current user? (O-AUTH-3)

@@ -8,11 +8,13 @@
 #include <linux/sched.h>
 #include <linux/sched/signal.h>
 #include "admin/cluster.h"
+#include "admin/dev.h"
+#include "admin/resolve.h"
 #include "calls/call.h"
+#include "engine/names.h"
 #include "engine/object.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
-#include "entry/dev.h"
 #include "entry/ioctl.h"
 
 static const struct file_operations kmq_conn_fops;

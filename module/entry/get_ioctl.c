@@ -9,6 +9,7 @@
 #include "common/compat.h"
 #include "common/user.h"
 #include "engine/queue.h"
+#include "engine/token.h"
 #include "entry/ext.h"
 #include "entry/get_ioctl.h"
 #include "entry/queue_file.h"

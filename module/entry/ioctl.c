@@ -7,7 +7,7 @@
 #include <linux/overflow.h>
 #include <linux/slab.h>
 #include <linux/uaccess.h>
-#include "admin/admin.h"
+#include "calls/admin.h"
 #include "calls/call.h"
 #include "common/compat.h"
 #include "common/limits.h"

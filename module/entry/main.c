@@ -9,7 +9,8 @@
 #include <linux/module.h>
 #include <linux/string.h>
 #include "admin/attr.h"
-#include "admin/qmgrs.h"
+#include "admin/dev.h"
+#include "calls/control.h"
 #include "common/mqi.h"
 #include "engine/account.h"
 #include "engine/msg.h"
@@ -17,7 +18,7 @@
 #include "engine/qmgr.h"
 #include "engine/queue.h"
 #include "engine/store.h"
-#include "entry/dev.h"
+#include "engine/token.h"
 #include "entry/ioctl.h"
 
 static char *qmgr = "QM1";

@@ -8,6 +8,7 @@
 #include <linux/fs.h>
 #include <linux/slab.h>
 #include <linux/uaccess.h>
+#include "admin/dev.h"
 #include "calls/call.h"
 #include "calls/put.h"
 #include "calls/put_run.h"
@@ -19,7 +20,6 @@
 #include "engine/qmgr.h"
 #include "engine/queue.h"
 #include "entry/alternate.h"
-#include "entry/dev.h"
 #include "entry/ext.h"
 #include "entry/ioctl.h"
 #include "entry/queue_file.h"

@@ -10,6 +10,7 @@
 #include <linux/slab.h>
 #include <linux/ktime.h>
 #include <linux/uaccess.h>
+#include "admin/dev.h"
 #include "calls/call.h"
 #include "calls/route.h"
 #include "common/compat.h"
@@ -20,7 +21,6 @@
 #include "engine/qmgr.h"
 #include "engine/queue.h"
 #include "entry/alternate.h"
-#include "entry/dev.h"
 #include "entry/get_ioctl.h"
 #include "entry/ioctl.h"
 #include "entry/queue_file.h"

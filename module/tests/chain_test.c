@@ -4,6 +4,7 @@
  * many for each place, against an answer found by looking at all of them.
  */
 #include "engine/chain.h"
+#include "engine/complete.h"
 #include "engine/group.h"
 #include "engine/search.h"
 #include "engine/store.h"

@@ -3,6 +3,7 @@
  * Filing: a message meets those who wait for it and nobody else, in the order that
  * looking at all of them gives.
  */
+#include "engine/complete.h"
 #include "engine/signal.h"
 #include "engine/search.h"
 #include "engine/store.h"

@@ -3,7 +3,11 @@
  * Groups and segments: the frontiers, by arrival and removal in every order, and
  * against the oracle.
  */
+#include "engine/class.h"
+#include "engine/complete.h"
 #include "engine/group.h"
+#include "engine/item.h"
+#include "engine/segments.h"
 #include "engine/store.h"
 #include "oracle.h"
 

@@ -7,6 +7,8 @@
 #include <linux/completion.h>
 #include <linux/kthread.h>
 #include <linux/sched.h>
+#include "engine/names.h"
+#include "engine/state.h"
 #include "engine/watch.h"
 #include "fixture.h"
 

@@ -3,6 +3,7 @@
  * The rules about groups and segments once more, in their plainest form: each
  * question looks at all messages (M-GRP-4, M-GRP-5, M-SEG-3, M-SEG-11).
  */
+#include "engine/complete.h"
 #include "engine/group.h"
 #include "engine/store.h"
 #include "oracle.h"

@@ -6,6 +6,9 @@
 #include <linux/ktime.h>
 #include "admin/attr.h"
 #include "common/compat.h"
+#include "common/id.h"
+#include "engine/names.h"
+#include "engine/state.h"
 #include "engine/store.h"
 #include "fixture.h"
 

@@ -3,6 +3,7 @@
  * Runs: messages that come and go together are where they would be if they had
  * come and gone one by one.
  */
+#include "common/id.h"
 #include "engine/context.h"
 #include "engine/run.h"
 #include "engine/store.h"

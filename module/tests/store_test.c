@@ -4,7 +4,9 @@
  */
 #include <linux/sort.h>
 #include <linux/vmalloc.h>
+#include "common/id.h"
 #include "engine/store.h"
+#include "engine/token.h"
 #include "fixture.h"
 
 #define KMQ_MANY	100000

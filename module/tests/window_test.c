@@ -3,7 +3,9 @@
  * Windows: what becomes of a queue and a unit of work when a program has claimed
  * messages, whatever it has written into its word.
  */
+#include "engine/names.h"
 #include "engine/run.h"
+#include "engine/state.h"
 #include "engine/store.h"
 #include "engine/window.h"
 #include "fixture.h"

@@ -19,11 +19,11 @@
 #include <linux/string.h>
 #include <linux/xarray.h>
 #include "admin/attr.h"
+#include "admin/dev.h"
 #include "common/compat.h"
 #include "common/limits.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
-#include "entry/dev.h"
 
 #define KMQ_MINORS	BIT(MINORBITS)
 #define KMQ_QMGR_MODE	0660

@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: GPL-2.0
+/*
+ * Definitions of queues: how one comes to be, who is told when it changes, and how
+ * it is taken out of service.
+ */
+#include <linux/sched.h>
+#include "admin/cluster.h"
+#include "admin/definition.h"
+#include "admin/dev.h"
+#include "admin/relied.h"
+#include "admin/resolve.h"
+#include "engine/account.h"
+#include "engine/names.h"
+#include "engine/qmgr.h"
+#include "engine/queue.h"
+
+/**
+ * kmq_admin_create_locked - make a queue
+ * @qmgr: queue manager, names locked for writing
+ * @name: name that is free
+ * @type: MQQT_*
+ * @attrs: attributes
+ * @made: set to the queue, which belongs to the queue manager
+ *
+ * Return: 0 or the reason.
+ */
+u32 kmq_admin_create_locked(struct kmq_qmgr *qmgr, const u8 *name, s32 type,
+			    const struct kmq_queue_attrs *attrs,
+			    struct kmq_queue **made)
+{
+	struct kmq_queue *queue;
+	int err;
+
+	queue = kmq_queue_alloc(qmgr, name, type, attrs);
+	if (!queue)
+		return MQRC_STORAGE_NOT_AVAILABLE;
+	err = kmq_relied_add_queue(name, attrs);
+	if (err)
+		goto put_queue;
+	/* The name is free: it was looked up under the same lock. */
+	WARN_ON_ONCE(kmq_qmgr_add_locked(qmgr, queue));
+	err = kmq_dev_queue_add(queue);
+	if (err)
+		goto forget;
+	if (kmq_is_clustered(attrs))
+		kmq_clusters_changed();
+	*made = queue;
+	return MQRC_NONE;
+
+forget:
+	kmq_qmgr_del_locked(qmgr, queue);
+	kmq_relied_drop_queue(name, attrs);
+put_queue:
+	kmq_queue_put(queue);
+	return err == -ENOSPC ? MQRC_RESOURCE_PROBLEM :
+				MQRC_STORAGE_NOT_AVAILABLE;
+}
+
+/**
+ * kmq_definition_place_locked - where gets wait that go through a definition
+ * @named: definition; the names are locked
+ *
+ * Return: the queue, referenced, or NULL: there is none now.
+ */
+struct kmq_queue *kmq_definition_place_locked(struct kmq_queue *named)
+{
+	struct kmq_queue *queue = named;
+
+	if (named->type == MQQT_ALIAS)
+		queue = kmq_resolve_base_locked(named);
+	return queue ? kmq_queue_get(queue) : NULL;
+}
+
+/**
+ * kmq_definition_tell - tell who waits or polls that attributes have changed
+ * @named: definition, after kmq_qmgr_changed(); nothing is locked
+ * @place: where gets wait, found under the same locks as the change was made;
+ *	the reference is given back
+ *
+ * Gets through an alias that is get-inhibited now end. Whether a file is
+ * readable or writable may have changed either way.
+ */
+void kmq_definition_tell(struct kmq_queue *named, struct kmq_queue *place)
+{
+	wake_up_all(&named->poll);
+	if (!place)
+		return;
+	kmq_queue_lock(place);
+	if (place != named && READ_ONCE(named->attrs.inhibit_get))
+		kmq_waiters_cancel_named_locked(place, named,
+						KMQ_CANCEL_INHIBITED);
+	if (place != named)
+		wake_up_all(&place->poll);
+	mutex_unlock(&place->lock);
+	kmq_queue_put(place);
+}
+
+/**
+ * kmq_admin_has_work - are there uncommitted messages
+ * @queue: queue, locked
+ */
+bool kmq_admin_has_work(const struct kmq_queue *queue)
+{
+	return queue->uncommitted_puts || queue->uncommitted_gets;
+}
+
+/* Can the queue go? By which rules depends on who lets it go. */
+static u32 kmq_admin_may_retire(const struct kmq_queue *queue,
+				enum kmq_retire how)
+{
+	if (how == KMQ_RETIRE_ALWAYS)
+		return MQRC_NONE;
+	if (how != KMQ_RETIRE_OPEN_EMPTY && how != KMQ_RETIRE_OPEN_PURGE &&
+	    (!kmq_tree_empty(&queue->handles) || atomic_read(&queue->named_by)))
+		return MQRCCF_OBJECT_OPEN;
+	if (kmq_admin_has_work(queue))
+		return MQRC_Q_NOT_EMPTY;
+	if (queue->depth &&
+	    (how == KMQ_RETIRE_EMPTY || how == KMQ_RETIRE_OPEN_EMPTY))
+		return MQRC_Q_NOT_EMPTY;
+	return MQRC_NONE;
+}
+
+/* The names and the queue are locked; so it is gone for all at one moment. */
+static u32 kmq_admin_retire_locked(struct kmq_queue *queue,
+				   enum kmq_retire how)
+{
+	u32 reason = queue->deleted ? MQRC_Q_DELETED :
+				      kmq_admin_may_retire(queue, how);
+
+	if (reason)
+		return reason;
+	WRITE_ONCE(queue->deleted, true);
+	kmq_qmgr_changed(queue->qmgr);
+	kmq_waiters_cancel_locked(queue, KMQ_CANCEL_DELETED);
+	kmq_qmgr_del_locked(queue->qmgr, queue);
+	return MQRC_NONE;
+}
+
+/**
+ * kmq_admin_retire - take a queue out of service
+ * @queue: queue, referenced; nothing is locked
+ * @how: what it may still hold
+ *
+ * Nobody finds it any more, handles get 2052, files see that it is gone. Only then
+ * its messages go, while nobody else has to wait for that.
+ *
+ * Return: 0, or the reason why it stays; MQRC_Q_DELETED: it is gone already.
+ */
+u32 kmq_admin_retire(struct kmq_queue *queue, enum kmq_retire how)
+{
+	u32 reason;
+
+	kmq_queue_lock_named(queue);
+	reason = kmq_admin_retire_locked(queue, how);
+	mutex_unlock(&queue->lock);
+	if (!reason) {
+		kmq_account_uncharge(queue->maker, KMQ_CHARGE_QUEUE);
+		kmq_relied_drop_queue(queue->name, &queue->attrs);
+		if (kmq_is_clustered(&queue->attrs))
+			kmq_clusters_changed();
+		kmq_dev_queue_del(queue);
+	}
+	up_write(&queue->qmgr->names);
+	if (reason)
+		return reason;
+	kmq_queue_lock(queue);
+	kmq_queue_purge_locked(queue);
+	mutex_unlock(&queue->lock);
+	/* The reference that the queue manager had. */
+	kmq_queue_put(queue);
+	return MQRC_NONE;
+}
+
+/**
+ * kmq_admin_remove_all - retire every queue of a queue manager
+ * @qmgr: queue manager that nobody has open
+ */
+void kmq_admin_remove_all(struct kmq_qmgr *qmgr)
+{
+	struct kmq_queue *queue = NULL;
+
+	while ((queue = kmq_qmgr_following(qmgr, queue))) {
+		kmq_admin_retire(queue, KMQ_RETIRE_ALWAYS);
+		cond_resched();
+	}
+}

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-2.0 */
+#ifndef KMQ_DEFINITION_H
+#define KMQ_DEFINITION_H
+
+#include <linux/types.h>
+#include "common/attrs.h"
+
+struct kmq_qmgr;
+struct kmq_queue;
+
+/* What a queue may still hold when it is taken out of service. */
+enum kmq_retire {
+	KMQ_RETIRE_EMPTY,	/* no handles, no messages */
+	KMQ_RETIRE_PURGE,	/* no handles, no uncommitted messages */
+	KMQ_RETIRE_OPEN_EMPTY,	/* handles */
+	KMQ_RETIRE_OPEN_PURGE,	/* handles and messages */
+	KMQ_RETIRE_ALWAYS,	/* anything */
+};
+
+u32 kmq_admin_create_locked(struct kmq_qmgr *qmgr, const u8 *name, s32 type,
+			    const struct kmq_queue_attrs *attrs,
+			    struct kmq_queue **made);
+struct kmq_queue *kmq_definition_place_locked(struct kmq_queue *named);
+void kmq_definition_tell(struct kmq_queue *named, struct kmq_queue *place);
+bool kmq_admin_has_work(const struct kmq_queue *queue);
+u32 kmq_admin_retire(struct kmq_queue *queue, enum kmq_retire how);
+void kmq_admin_remove_all(struct kmq_qmgr *qmgr);
+
+#endif /* KMQ_DEFINITION_H */

@@ -1,0 +1,293 @@
+// SPDX-License-Identifier: GPL-2.0
+/*
+ * Administration: DEFINE, ALTER, DELETE, CLEAR, status and lists.
+ */
+#include <linux/string.h>
+#include "admin/admin_object.h"
+#include "admin/definition.h"
+#include "admin/edit.h"
+#include "admin/relied.h"
+#include "calls/admin.h"
+#include "calls/call.h"
+#include "calls/event.h"
+#include "calls/trigger.h"
+#include "common/limits.h"
+#include "engine/names.h"
+#include "engine/qmgr.h"
+#include "engine/queue.h"
+#include "engine/state.h"
+
+static u32 kmq_admin_define_object(struct kmq_qmgr *qmgr,
+				   struct kmq_define *cmd,
+				   const struct kmq_attr_given *given)
+{
+	u32 reason;
+
+	down_write(&qmgr->names);
+	reason = kmq_admin_define_object_locked(qmgr, cmd, given);
+	up_write(&qmgr->names);
+	return reason;
+}
+
+/**
+ * kmq_admin_define - DEFINE
+ * @qmgr: queue manager
+ * @cmd: the command, names padded
+ * @given: cmd->attr_count attributes
+ * @definer: to whom a new queue belongs
+ */
+int kmq_admin_define(struct kmq_qmgr *qmgr, struct kmq_define *cmd,
+		     const struct kmq_attr_given *given,
+		     const struct kmq_definer *definer)
+{
+	u32 reason;
+
+	cmd->out_selector = 0;
+	if (!kmq_name_is_valid(cmd->name))
+		return kmq_fail(cmd, MQRCCF_OBJECT_NAME_ERROR);
+	reason = cmd->object_type == MQOT_Q ?
+		 kmq_admin_define_queue(qmgr, cmd, given, definer) :
+		 kmq_admin_define_object(qmgr, cmd, given);
+	if (!reason && cmd->object_type == MQOT_Q)
+		kmq_trigger_recheck_named(qmgr, cmd->name);
+	return reason ? kmq_fail(cmd, reason) : kmq_ok(cmd);
+}
+
+static u32 kmq_admin_alter_qmgr_locked(struct kmq_qmgr *qmgr,
+				       struct kmq_define *cmd,
+				       const struct kmq_attr_given *given)
+{
+	struct kmq_qmgr_attrs attrs = qmgr->attrs;
+	u32 reason = kmq_admin_apply(&attrs, cmd, 0, given);
+
+	if (reason)
+		return reason;
+	if (kmq_relied_add_qmgr(qmgr->name, &attrs))
+		return MQRC_STORAGE_NOT_AVAILABLE;
+	kmq_relied_drop_qmgr(qmgr->name, &qmgr->attrs);
+	kmq_attr_now(attrs.alteration_date, attrs.alteration_time);
+	kmq_attr_assign_qmgr(&qmgr->attrs, &attrs);
+	kmq_qmgr_changed(qmgr);
+	return MQRC_NONE;
+}
+
+/* What is no queue. */
+static u32 kmq_admin_alter_other(struct kmq_qmgr *qmgr, struct kmq_define *cmd,
+				 const struct kmq_attr_given *given)
+{
+	u32 reason;
+
+	down_write(&qmgr->names);
+	reason = cmd->object_type == MQOT_Q_MGR ?
+		 kmq_admin_alter_qmgr_locked(qmgr, cmd, given) :
+		 kmq_admin_alter_object_locked(qmgr, cmd, given);
+	up_write(&qmgr->names);
+	if (!reason && cmd->object_type == MQOT_Q_MGR)
+		kmq_qmgr_watch(qmgr);
+	return reason;
+}
+
+/**
+ * kmq_admin_alter - ALTER of an object or of the queue manager
+ * @qmgr: queue manager
+ * @cmd: the command, names padded
+ * @given: cmd->attr_count attributes
+ */
+int kmq_admin_alter(struct kmq_qmgr *qmgr, struct kmq_define *cmd,
+		    const struct kmq_attr_given *given)
+{
+	u32 reason;
+
+	cmd->out_selector = 0;
+	reason = cmd->object_type == MQOT_Q ?
+		 kmq_admin_alter_queue(qmgr, cmd, given) :
+		 kmq_admin_alter_other(qmgr, cmd, given);
+	if (!reason && cmd->object_type == MQOT_Q)
+		kmq_trigger_recheck_named(qmgr, cmd->name);
+	return reason ? kmq_fail(cmd, reason) : kmq_ok(cmd);
+}
+
+/* Return: 0 and the queue, referenced; or the reason. */
+static u32 kmq_admin_find(struct kmq_qmgr *qmgr, const struct kmq_delete *cmd,
+			  struct kmq_queue **found)
+{
+	struct kmq_queue *queue = kmq_qmgr_find(qmgr, cmd->name);
+
+	if (!queue)
+		return MQRC_UNKNOWN_OBJECT_NAME;
+	if (cmd->q_type && queue->type != cmd->q_type) {
+		kmq_queue_put(queue);
+		return MQRCCF_OBJECT_WRONG_TYPE;
+	}
+	*found = queue;
+	return MQRC_NONE;
+}
+
+static u32 kmq_admin_delete_queue(struct kmq_qmgr *qmgr,
+				  const struct kmq_delete *cmd)
+{
+	struct kmq_queue *queue;
+	u32 reason = kmq_admin_find(qmgr, cmd, &queue);
+
+	if (reason)
+		return reason;
+	reason = kmq_admin_retire(queue, cmd->flags & KMQ_DELETE_PURGE ?
+				  KMQ_RETIRE_PURGE : KMQ_RETIRE_EMPTY);
+	kmq_queue_put(queue);
+	return reason == MQRC_Q_DELETED ? MQRC_UNKNOWN_OBJECT_NAME : reason;
+}
+
+static u32 kmq_admin_delete_object(struct kmq_qmgr *qmgr,
+				   const struct kmq_delete *cmd)
+{
+	u32 reason;
+
+	down_write(&qmgr->names);
+	reason = kmq_admin_delete_object_locked(qmgr, cmd);
+	up_write(&qmgr->names);
+	return reason;
+}
+
+/**
+ * kmq_admin_delete - DELETE
+ * @qmgr: queue manager
+ * @cmd: the command, name padded
+ */
+int kmq_admin_delete(struct kmq_qmgr *qmgr, struct kmq_delete *cmd)
+{
+	u32 reason = cmd->object_type == MQOT_Q ?
+		     kmq_admin_delete_queue(qmgr, cmd) :
+		     kmq_admin_delete_object(qmgr, cmd);
+
+	return reason ? kmq_fail(cmd, reason) : kmq_ok(cmd);
+}
+
+/**
+ * kmq_admin_clear - CLEAR (U-LOCK-1)
+ * @qmgr: queue manager
+ * @cmd: the command, name padded
+ */
+int kmq_admin_clear(struct kmq_qmgr *qmgr, struct kmq_delete *cmd)
+{
+	struct kmq_queue *queue;
+	u32 reason = kmq_admin_find(qmgr, cmd, &queue);
+
+	if (reason)
+		return kmq_fail(cmd, reason);
+	kmq_queue_lock(queue);
+	if (queue->deleted)
+		reason = MQRC_UNKNOWN_OBJECT_NAME;
+	else if (kmq_admin_has_work(queue))
+		reason = MQRC_Q_NOT_EMPTY;
+	else
+		kmq_queue_purge_locked(queue);
+	mutex_unlock(&queue->lock);
+	kmq_queue_put(queue);
+	return reason ? kmq_fail(cmd, reason) : kmq_ok(cmd);
+}
+
+static void kmq_admin_status_locked(struct kmq_queue *queue,
+				    struct kmq_status *cmd)
+{
+	struct kmq_msg *oldest;
+
+	cmd->out_depth = queue->depth;
+	cmd->out_open_input = queue->open_input;
+	cmd->out_open_output = queue->open_output;
+	cmd->out_waiters = queue->waiters.count;
+	cmd->out_uncommitted_puts = queue->uncommitted_puts;
+	cmd->out_uncommitted_gets = queue->uncommitted_gets;
+	cmd->out_locked = queue->locked;
+	cmd->out_bytes = queue->bytes;
+	cmd->out_memory = queue->memory;
+	cmd->out_last_put_time = queue->last_put_time;
+	cmd->out_last_get_time = queue->last_get_time;
+	cmd->out_total_puts = queue->total_puts;
+	cmd->out_total_gets = queue->total_gets;
+	/* By place, which for one priority is by age. */
+	oldest = kmq_store_next(&queue->store, ~0U, 0);
+	cmd->out_oldest_time = oldest ? oldest->put_time : 0;
+}
+
+/**
+ * kmq_admin_status - the present state of a queue
+ * @qmgr: queue manager
+ * @queue: the queue, or NULL: the one the command names
+ * @cmd: the command, name padded
+ */
+int kmq_admin_status(struct kmq_qmgr *qmgr, struct kmq_queue *queue,
+		     struct kmq_status *cmd)
+{
+	bool deleted;
+
+	queue = queue ? kmq_queue_get(queue) : kmq_qmgr_find(qmgr, cmd->name);
+	if (!queue)
+		return kmq_fail(cmd, MQRC_UNKNOWN_OBJECT_NAME);
+	kmq_queue_lock_keep_window(queue);
+	deleted = queue->deleted;
+	if (!deleted)
+		kmq_admin_status_locked(queue, cmd);
+	mutex_unlock(&queue->lock);
+	kmq_queue_put(queue);
+	return deleted ? kmq_fail(cmd, MQRC_UNKNOWN_OBJECT_NAME) : kmq_ok(cmd);
+}
+
+static void kmq_admin_list_queues_locked(struct kmq_qmgr *qmgr,
+					 struct kmq_list *cmd, u8 *names)
+{
+	struct kmq_queue *queue;
+
+	for (queue = kmq_qmgr_next_locked(qmgr, cmd->after); queue;
+	     queue = rb_entry_safe(rb_next(&queue->node), struct kmq_queue,
+				   node)) {
+		cond_resched();
+		if (cmd->q_type != MQQT_ALL && queue->type != cmd->q_type)
+			continue;
+		if (!kmq_name_matches(cmd->pattern, queue->name))
+			continue;
+		if (cmd->out_count < cmd->count)
+			memcpy(names + cmd->out_count * KMQ_NAME_LEN,
+			       queue->name, KMQ_NAME_LEN);
+		cmd->out_count++;
+	}
+}
+
+/**
+ * kmq_admin_list - names of objects
+ * @qmgr: queue manager
+ * @cmd: the command, names padded; out_count is set
+ * @names: room for cmd->count names
+ */
+void kmq_admin_list(struct kmq_qmgr *qmgr, struct kmq_list *cmd, u8 *names)
+{
+	cmd->out_count = 0;
+	down_read(&qmgr->names);
+	if (cmd->object_type == MQOT_Q)
+		kmq_admin_list_queues_locked(qmgr, cmd, names);
+	else
+		kmq_admin_list_objects_locked(qmgr, cmd, names);
+	up_read(&qmgr->names);
+}
+
+/**
+ * kmq_admin_state - quiesce, resume or stop the queue manager
+ * @qmgr: queue manager
+ * @cmd: the command
+ *
+ * Stopping backs out what is uncommitted (U-CMIT-4).
+ *
+ * Return: 0 or -EINVAL.
+ */
+int kmq_admin_state(struct kmq_qmgr *qmgr, struct kmq_qmgr_state *cmd)
+{
+	if (cmd->state > KMQ_QMGR_STOPPING)
+		return -EINVAL;
+	cmd->out_state = READ_ONCE(qmgr->state);
+	if (cmd->state) {
+		kmq_qmgr_set_state(qmgr, cmd->state);
+		kmq_event_state(qmgr, cmd->out_state, cmd->state);
+	}
+	if (cmd->state == KMQ_QMGR_STOPPING)
+		kmq_conns_doom(qmgr);
+	return kmq_ok(cmd);
+}

@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: GPL-2.0 */
+#ifndef KMQ_ID_H
+#define KMQ_ID_H
+
+#include <linux/kmq.h>
+#include "common/compat.h"
+
+/**
+ * kmq_id_compare - order two identifiers as strings of bytes
+ * @a: KMQ_ID_LEN bytes
+ * @b: KMQ_ID_LEN bytes
+ *
+ * Generated identifiers ascend in this order, which makes the newest one the
+ * last of the tree.
+ */
+static inline int kmq_id_compare(const u8 *a, const u8 *b)
+{
+	unsigned int i;
+
+	for (i = 0; i < KMQ_ID_LEN; i += sizeof(u64)) {
+		u64 x = get_unaligned_be64(a + i);
+		u64 y = get_unaligned_be64(b + i);
+
+		if (x != y)
+			return x < y ? -1 : 1;
+	}
+	return 0;
+}
+
+static inline bool kmq_id_is_null(const u8 *id)
+{
+	return !(get_unaligned((u64 *)id) | get_unaligned((u64 *)(id + 8)) |
+		 get_unaligned((u64 *)(id + 16)));
+}
+
+#endif /* KMQ_ID_H */

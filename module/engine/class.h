@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: GPL-2.0 */
+#ifndef KMQ_CLASS_H
+#define KMQ_CLASS_H
+
+#include "engine/store.h"
+
+int kmq_member_level(const struct kmq_msg *msg);
+int kmq_member_file_level(const struct kmq_msg *msg);
+void kmq_store_refile(struct kmq_store *store, struct kmq_msg *msg);
+
+#define kmq_msg_of(node, member) rb_entry(node, struct kmq_msg, member)
+
+static inline bool kmq_order_less(const struct rb_node *a, const struct rb_node *b)
+{
+	return kmq_msg_of(a, order_node)->key < kmq_msg_of(b, order_node)->key;
+}
+
+static inline u8 kmq_msg_class(const struct kmq_msg *msg)
+{
+	const struct kmq_member *member = msg->member;
+	int kind = KMQ_KIND_HEAD;
+
+	if (!member)
+		return KMQ_CLASS_PLAIN + msg->co_op_mark;
+	if (member->offset)
+		kind = KMQ_KIND_REST;
+	else if (member->seq != 1)
+		kind = KMQ_KIND_FIRST;
+	return KMQ_CLASS(kind, kmq_member_file_level(msg), msg->co_op_mark);
+}
+
+static inline void kmq_store_file(struct kmq_store *store, struct kmq_msg *msg,
+				  u8 class)
+{
+	msg->class = class;
+	kmq_tree_add(&store->order[class], &msg->order_node, kmq_order_less);
+	store->filled |= BIT(class);
+	if (KMQ_CLASS_LEVEL(class) < KMQ_LEVEL_GROUP)
+		msg->member->group->low[KMQ_CLASS_LEVEL(class)]++;
+}
+
+static inline void kmq_store_unfile(struct kmq_store *store, struct kmq_msg *msg)
+{
+	u8 class = msg->class;
+
+	msg->class = KMQ_CLASS_NONE;
+	kmq_tree_del(&store->order[class], &msg->order_node);
+	if (kmq_tree_empty(&store->order[class]))
+		store->filled &= ~BIT(class);
+	if (KMQ_CLASS_LEVEL(class) < KMQ_LEVEL_GROUP)
+		msg->member->group->low[KMQ_CLASS_LEVEL(class)]--;
+}
+
+#endif /* KMQ_CLASS_H */

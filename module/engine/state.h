@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: GPL-2.0 */
+#ifndef KMQ_STATE_H
+#define KMQ_STATE_H
+
+#include <linux/types.h>
+
+struct kmq_qmgr;
+
+void kmq_qmgr_set_state(struct kmq_qmgr *qmgr, u32 state);
+
+#endif /* KMQ_STATE_H */

@@ -17,9 +17,9 @@ s32 kmq_get_expiry(const struct kmq_msg *msg)
 {
 	u64 left, now = ktime_get_ns();
 
-	if (msg->expiry->deadline <= now)
+	if (msg->deadline <= now)
 		return 1;
-	left = div_u64(msg->expiry->deadline - now + NSEC_PER_SEC / 10 - 1,
+	left = div_u64(msg->deadline - now + NSEC_PER_SEC / 10 - 1,
 		       NSEC_PER_SEC / 10);
 	return min_t(u64, left, msg->md.expiry);
 }

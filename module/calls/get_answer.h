@@ -74,7 +74,7 @@ static __always_inline void kmq_get_answer(const struct kmq_get_run *run,
 		.data_length = msg->length,
 		.returned_length = msg->length,
 		.parts = msg->reply ? KMQ_MD_REPLY : 0,
-		.expiry = msg->expiry ? kmq_get_expiry(msg) : MQEI_UNLIMITED,
+		.expiry = msg->deadline ? kmq_get_expiry(msg) : MQEI_UNLIMITED,
 		/* What a window shows can have been got and come back since. */
 		.backout_count = index ? data_race(msg->backout_count) :
 					 take->backout_count,

@@ -173,10 +173,10 @@ static struct kmq_msg *kmq_put_make_local(const struct kmq_put_apart *apart,
 	msg->persistent = run->plan->persistent;
 	msg->put_time = run->time;
 	kmq_msg_set_context(msg, run->context);
-	if (reply) {
-		refcount_inc(&reply->ref);
-		msg->reply = reply;
-	}
+	if (reply)
+		msg->reply = kmq_reply_get(reply);
+	if (run->plan->steps & KMQ_PUT_EXPIRES)
+		msg->deadline = run->deadline;
 	if (item->has_id)
 		kmq_put_member(msg, item, piece->offset, piece->is_piece);
 	return msg;
@@ -198,8 +198,6 @@ static struct kmq_msg *kmq_put_make_one(const struct kmq_put_apart *apart,
 	if (IS_ERR(msg))
 		return msg;
 	err = kmq_msg_fill_from(msg, run->plan->head, apart->data);
-	if (!err && run->plan->steps & KMQ_PUT_EXPIRES)
-		err = kmq_msg_add_expiry(msg, run->deadline);
 	if (!err)
 		return msg;
 	kmq_msg_free(msg);

@@ -62,7 +62,7 @@ static __always_inline void kmq_put_place_one(struct kmq_put_run *run,
  * @first: the first put
  * @count: how many
  *
- * As somebody waits for them, or they belong to groups or expire.
+ * As somebody waits for them, or they belong to groups.
  *
  * Return: how many the queue took; if that is not all, @run->reason says why.
  */

@@ -77,7 +77,7 @@ static __always_inline u32 __kmq_put_place(struct kmq_put_run *run, u32 first,
 		return 1;
 	}
 	if ((queue->waiters.total && !run->part) ||
-	    unlikely(steps & (KMQ_PUT_ORDERED | KMQ_PUT_EXPIRES)))
+	    unlikely(steps & KMQ_PUT_ORDERED))
 		return kmq_put_place_each(run, first, count);
 	return kmq_put_place_run(run, first, count);
 }

@@ -165,7 +165,13 @@ static __always_inline struct kmq_msg *kmq_put_memory(struct kmq_put_run *run,
 {
 	struct kmq_msg *msg = kmq_msg_reuse(&run->spares, length, member);
 
-	return likely(msg) ? msg : kmq_msg_alloc(length, member);
+	if (likely(msg))
+		return msg;
+	/* They would keep out those of the size that is put now. */
+	if (run->spares)
+		kmq_msg_spares_free(run->spares);
+	run->spares = NULL;
+	return kmq_msg_alloc(length, member);
 }
 
 /* Reply-to names, group fields, a time to live. Return: 0 or -ENOMEM. */
@@ -173,18 +179,11 @@ static __always_inline int kmq_put_complete(struct kmq_put_run *run, u32 index,
 					    struct kmq_msg *msg,
 					    const u32 steps)
 {
-	struct kmq_reply *reply = run->plan->reply;
-	int err = 0;
-
-	if (steps & KMQ_PUT_NAMED) {
-		refcount_inc(&reply->ref);
-		msg->reply = reply;
-	}
-	if (steps & KMQ_PUT_ORDERED)
-		err = kmq_put_order(run, index, msg);
-	if (steps & KMQ_PUT_EXPIRES && !err)
-		err = kmq_msg_add_expiry(msg, run->deadline);
-	return err;
+	if (steps & KMQ_PUT_NAMED)
+		msg->reply = kmq_reply_get(run->plan->reply);
+	if (steps & KMQ_PUT_EXPIRES)
+		msg->deadline = run->deadline;
+	return steps & KMQ_PUT_ORDERED ? kmq_put_order(run, index, msg) : 0;
 }
 
 /* The message of one put, with its data. Return: ERR_PTR() if that cannot be. */

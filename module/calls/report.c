@@ -126,20 +126,18 @@ static void kmq_report_fill_md(struct kmq_qmgr *qmgr, struct kmq_msg *report,
 }
 
 /* The time that is left, if the original passes it on. */
-static int kmq_report_pass_expiry(struct kmq_msg *report,
-				  const struct kmq_msg *origin,
-				  enum kmq_report_kind kind)
+static void kmq_report_pass_expiry(struct kmq_msg *report,
+				   const struct kmq_msg *origin,
+				   enum kmq_report_kind kind)
 {
-	u64 now = ktime_get_ns();
-	u64 left;
+	s64 left;
 
-	if (!origin->expiry || kind == KMQ_REPORT_EXPIRATION ||
+	if (!origin->deadline || kind == KMQ_REPORT_EXPIRATION ||
 	    !(origin->md.report & MQRO_PASS_DISCARD_AND_EXPIRY))
-		return 0;
-	left = origin->expiry->deadline > now ?
-	       origin->expiry->deadline - now : 0;
-	report->md.expiry = max_t(u64, 1, div_u64(left, NSEC_PER_SEC / 10));
-	return kmq_msg_add_expiry(report, origin->expiry->deadline);
+		return;
+	left = origin->deadline - ktime_get_ns();
+	report->md.expiry = max_t(s64, 1, div_s64(left, NSEC_PER_SEC / 10));
+	report->deadline = origin->deadline;
 }
 
 static int kmq_report_fill(struct kmq_qmgr *qmgr, struct kmq_msg *report,
@@ -164,7 +162,8 @@ static int kmq_report_fill(struct kmq_qmgr *qmgr, struct kmq_msg *report,
 	report->reply = kmq_reply_alloc(blanks, qmgr->name);
 	if (!report->context || !report->reply)
 		return -ENOMEM;
-	return kmq_report_pass_expiry(report, origin, kind);
+	kmq_report_pass_expiry(report, origin, kind);
+	return 0;
 }
 
 static struct kmq_msg *kmq_report_make(struct kmq_qmgr *qmgr,

@@ -37,7 +37,7 @@ static __always_inline struct kmq_msg *kmq_take_first(struct kmq_queue *queue,
 	struct kmq_msg *msg;
 
 	while ((msg = kmq_search_first(&queue->store, &take->want))) {
-		if (likely(!msg->expiry) || msg->own_put ||
+		if (likely(!msg->deadline) || msg->own_put ||
 		    !kmq_msg_expired(msg, ktime_get_ns()))
 			break;
 		kmq_queue_expire_locked(queue, msg);
@@ -134,7 +134,7 @@ static __always_inline bool kmq_take_new_locked(struct kmq_queue *queue,
 						struct kmq_msg *msg,
 						int priority)
 {
-	if (msg->expiry && kmq_msg_expired(msg, ktime_get_ns()))
+	if (msg->deadline && kmq_msg_expired(msg, ktime_get_ns()))
 		return false;
 	kmq_take_single(take, msg);
 	if (unlikely(take->decide(take) != KMQ_ACCEPT))

@@ -15,7 +15,6 @@
 #include <linux/sched/signal.h>
 #include <linux/slab.h>
 #include "common/limits.h"
-#include "common/user.h"
 #include "engine/context.h"
 #include "engine/group.h"
 #include "engine/msg.h"
@@ -35,7 +34,12 @@ static const struct {
 	{ "kmq_msg_1k", 1024 - sizeof(void *) },
 	{ "kmq_msg_2k", 2048 - sizeof(void *) },
 	{ "kmq_msg_4k", 4096 - sizeof(void *) },
+	/* 4 KiB of data, a length that programs like, in one piece. */
+	{ "kmq_msg_4608", 4608 - sizeof(void *) },
 };
+
+/* Messages from the first caches are short enough to be kept as spare ones. */
+#define KMQ_SPARE_CACHES	4
 
 static struct kmem_cache *kmq_msg_caches[ARRAY_SIZE(kmq_msg_sizes)];
 
@@ -49,7 +53,7 @@ static u32 kmq_msg_overhead(bool member)
 	       (member ? sizeof(struct kmq_member) : 0);
 }
 
-static int kmq_msg_cache_index(u32 length, bool member)
+static __always_inline int kmq_msg_cache_index(u32 length, bool member)
 {
 	u32 size = kmq_msg_overhead(member) + length;
 	unsigned int i;
@@ -115,27 +119,9 @@ static int kmq_chunks_alloc(struct kmq_msg *msg, u32 length)
 	return 0;
 }
 
-/* The smallest objects there are, with a group part and without. */
-static __always_inline int kmq_msg_short_index(bool member)
-{
-	BUILD_BUG_ON(kmq_msg_overhead(false) > kmq_msg_sizes[0].size ||
-		     kmq_msg_overhead(true) <= kmq_msg_sizes[0].size ||
-		     kmq_msg_overhead(true) > kmq_msg_sizes[1].size);
-	return member ? 1 : 0;
-}
-
 static __always_inline u32 kmq_msg_room(int index, bool member)
 {
 	return kmq_msg_sizes[index].size - kmq_msg_overhead(member);
-}
-
-static __always_inline bool kmq_msg_is_short(u32 length, bool member)
-{
-	/* Two constants, of which most messages need the first. */
-	if (likely(!member))
-		return length <= kmq_msg_room(kmq_msg_short_index(false),
-					      false);
-	return length <= kmq_msg_room(kmq_msg_short_index(true), true);
 }
 
 /* The group part: identifier and place are for the caller to set. */
@@ -151,7 +137,7 @@ static struct kmq_member *kmq_member_init(struct kmq_msg *msg, int index)
 	return member;
 }
 
-/* All fields but the context and those that placing, indexing and filling set. */
+/* All fields but those that a spare one keeps, or placing and filling set. */
 static __always_inline void kmq_msg_init(struct kmq_msg *msg, u32 length,
 					 int index, bool member)
 {
@@ -167,14 +153,12 @@ static __always_inline void kmq_msg_init(struct kmq_msg *msg, u32 length,
 	msg->skip_backout = false;
 	msg->stays = false;
 	msg->length = length;
-	msg->inline_length = min(length, kmq_msg_room(index, member));
-	msg->memory = kmq_msg_sizes[index].size;
+	msg->inline_length = length;
 	msg->msg_flags = 0;
 	msg->backout_count = 0;
-	msg->expiry = NULL;
+	msg->deadline = 0;
 	msg->reply = NULL;
 	msg->member = member ? kmq_member_init(msg, index) : NULL;
-	msg->more = NULL;
 	INIT_HLIST_HEAD(&msg->marks);
 	INIT_LIST_HEAD(&msg->link);
 }
@@ -201,8 +185,12 @@ struct kmq_msg *kmq_msg_alloc(u32 length, bool member)
 	if (!msg)
 		return ERR_PTR(-ENOMEM);
 	kmq_msg_init(msg, length, index, member);
+	msg->cache = index;
+	msg->memory = kmq_msg_sizes[index].size;
 	msg->context = NULL;
+	msg->more = NULL;
 	if (length > room) {
+		msg->inline_length = room;
 		err = kmq_chunks_alloc(msg, length - room);
 		if (err) {
 			kmq_msg_free(msg);
@@ -210,220 +198,6 @@ struct kmq_msg *kmq_msg_alloc(u32 length, bool member)
 		}
 	}
 	return msg;
-}
-
-/**
- * kmq_msg_add_expiry - let a new message expire
- * @msg: message that nobody else can see yet
- * @deadline: CLOCK_MONOTONIC, ns
- *
- * Return: 0 or -ENOMEM.
- */
-int kmq_msg_add_expiry(struct kmq_msg *msg, u64 deadline)
-{
-	msg->expiry = kzalloc(sizeof(*msg->expiry), GFP_KERNEL_ACCOUNT);
-	if (!msg->expiry)
-		return -ENOMEM;
-	msg->expiry->deadline = deadline;
-	msg->expiry->msg = msg;
-	msg->memory += sizeof(*msg->expiry);
-	return 0;
-}
-
-/**
- * kmq_msg_fill - copy the data into a message
- * @msg: message that nobody else can see yet
- * @from: source, at least msg->length bytes
- *
- * Return: 0, or -EFAULT if the source cannot be read.
- */
-int kmq_msg_fill(struct kmq_msg *msg, struct iov_iter *from)
-{
-	struct kmq_chunk *chunk;
-
-	if (iter_is_ubuf(from) && msg->length <= KMQ_WORDS_MAX) {
-		const void __user *user = from->ubuf + from->iov_offset;
-
-		if (from->count < msg->length ||
-		    kmq_bytes_from_user(msg->data, user, msg->length))
-			return -EFAULT;
-		iov_iter_advance(from, msg->length);
-		return 0;
-	}
-	if (copy_from_iter(msg->data, msg->inline_length, from) !=
-	    msg->inline_length)
-		return -EFAULT;
-	for (chunk = msg->more; chunk; chunk = chunk->next) {
-		if (copy_from_iter(chunk->data, chunk->length, from) !=
-		    chunk->length)
-			return -EFAULT;
-		cond_resched();
-	}
-	return 0;
-}
-
-/* kmq_msg_fill_user() for any length */
-int kmq_msg_fill_long(struct kmq_msg *msg, const void __user *from)
-{
-	struct iov_iter iter;
-
-	if (!access_ok(from, msg->length))
-		return -EFAULT;
-	iov_iter_ubuf(&iter, ITER_SOURCE, (void __user *)from, msg->length);
-	return kmq_msg_fill(msg, &iter);
-}
-
-/**
- * kmq_msg_copy_out - copy the data of a message
- * @msg: message the caller holds a reference to; no lock is needed, as data
- *	never changes
- * @length: bytes to copy, at most msg->length
- * @to: destination
- *
- * Return: 0, or -EFAULT if the destination cannot be written.
- */
-int kmq_msg_copy_out(const struct kmq_msg *msg, u32 length,
-		     struct iov_iter *to)
-{
-	const struct kmq_chunk *chunk;
-	u32 part = min(length, msg->inline_length);
-
-	if (iter_is_ubuf(to) && length <= KMQ_WORDS_MAX && part == length) {
-		void __user *user = to->ubuf + to->iov_offset;
-
-		if (to->count < length ||
-		    kmq_bytes_to_user(user, msg->data, length))
-			return -EFAULT;
-		iov_iter_advance(to, length);
-		return 0;
-	}
-	if (copy_to_iter(msg->data, part, to) != part)
-		return -EFAULT;
-	length -= part;
-	for (chunk = msg->more; length; chunk = chunk->next) {
-		part = min(length, chunk->length);
-		if (copy_to_iter(chunk->data, part, to) != part)
-			return -EFAULT;
-		length -= part;
-		cond_resched();
-	}
-	return 0;
-}
-
-/* kmq_msg_copy_user() for any length */
-int kmq_msg_copy_long(const struct kmq_msg *msg, void __user *to)
-{
-	struct iov_iter iter;
-
-	if (!access_ok(to, msg->length))
-		return -EFAULT;
-	iov_iter_ubuf(&iter, ITER_DEST, to, msg->length);
-	return kmq_msg_copy_out(msg, msg->length, &iter);
-}
-
-/**
- * struct kmq_spot - a place in the data of a message
- * @at: memory
- * @rest: bytes there
- * @more: what follows
- */
-struct kmq_spot {
-	u8 *at;
-	u32 rest;
-	struct kmq_chunk *more;
-};
-
-static void kmq_spot_move(struct kmq_spot *spot, u32 bytes)
-{
-	while (bytes >= spot->rest && spot->more) {
-		bytes -= spot->rest;
-		spot->at = spot->more->data;
-		spot->rest = spot->more->length;
-		spot->more = spot->more->next;
-		cond_resched();
-	}
-	spot->at += bytes;
-	spot->rest -= bytes;
-}
-
-/* Byte @at of the data. */
-static void kmq_spot_find(struct kmq_spot *spot, const struct kmq_msg *msg,
-			  u32 at)
-{
-	spot->at = (u8 *)msg->data;
-	spot->rest = msg->inline_length;
-	spot->more = msg->more;
-	kmq_spot_move(spot, at);
-}
-
-/**
- * kmq_msg_copy_data - copy data from one message to another
- * @to: message that nobody else can see yet
- * @at: where in its data
- * @from: message the caller holds
- * @length: bytes from the start of its data
- */
-void kmq_msg_copy_data(struct kmq_msg *to, u32 at, const struct kmq_msg *from,
-		       u32 length)
-{
-	struct kmq_spot out, in;
-
-	kmq_spot_find(&out, to, at);
-	kmq_spot_find(&in, from, 0);
-	while (length) {
-		u32 part = min3(out.rest, in.rest, length);
-
-		memcpy(out.at, in.at, part);
-		length -= part;
-		kmq_spot_move(&out, part);
-		kmq_spot_move(&in, part);
-	}
-}
-
-/**
- * kmq_msg_write - write into the data of a message
- * @msg: message that nobody else can see yet
- * @at: where in its data
- * @from: what
- * @length: bytes
- */
-void kmq_msg_write(struct kmq_msg *msg, u32 at, const void *from, u32 length)
-{
-	struct kmq_spot to;
-
-	kmq_spot_find(&to, msg, at);
-	while (length) {
-		u32 part = min(to.rest, length);
-
-		memcpy(to.at, from, part);
-		from += part;
-		length -= part;
-		kmq_spot_move(&to, part);
-	}
-}
-
-/**
- * kmq_msg_fill_from - copy the data into a message behind what it begins with
- * @msg: message that nobody else can see yet
- * @at: where in its data; the rest is filled
- * @from: source
- *
- * Return: 0, or -EFAULT if the source cannot be read.
- */
-int kmq_msg_fill_from(struct kmq_msg *msg, u32 at, struct iov_iter *from)
-{
-	struct kmq_spot to;
-
-	kmq_spot_find(&to, msg, at);
-	while (at < msg->length) {
-		u32 part = to.rest;
-
-		if (copy_from_iter(to.at, part, from) != part)
-			return -EFAULT;
-		at += part;
-		kmq_spot_move(&to, part);
-	}
-	return 0;
 }
 
 /* What was got for a queue that the message did not come to. */
@@ -435,30 +209,21 @@ static void kmq_member_strip(struct kmq_member *member)
 		kfree(member->segments);
 }
 
-/* Give back everything a message has besides itself and its context. */
-static void kmq_msg_strip(struct kmq_msg *msg)
+/* Give back what a spare message does not keep. */
+static __always_inline void kmq_msg_strip(struct kmq_msg *msg)
 {
-	if (msg->more)
-		kmq_chunks_free(msg->more);
-	if (msg->member)
+	if (unlikely(msg->member))
 		kmq_member_strip(msg->member);
-	kfree(msg->expiry);
 	if (msg->reply)
 		kmq_reply_put(msg->reply);
 }
 
-static bool kmq_msg_has_parts(const struct kmq_msg *msg)
-{
-	return msg->more || msg->expiry || msg->reply;
-}
-
 static void kmq_msg_release(struct kmq_msg *msg)
 {
-	int index = kmq_msg_cache_index(msg->length, msg->member);
-
+	kmq_chunks_free(msg->more);
 	if (msg->context)
 		kmq_context_put(msg->context);
-	kmem_cache_free(kmq_msg_caches[index], msg);
+	kmem_cache_free(kmq_msg_caches[msg->cache], msg);
 }
 
 /**
@@ -482,13 +247,14 @@ static bool kmq_msg_unref(struct kmq_msg *msg)
 	return refcount_dec_and_test(&msg->ref);
 }
 
-/*
- * A stripped message becomes a spare one. It keeps its context: the next message
- * that it will be is most likely to have the same one.
- */
-static void kmq_msg_spare(struct kmq_msg *msg, struct kmq_msg **spares)
+/* It keeps its context, which the next message is most likely to have, too. */
+static __always_inline void __kmq_msg_retire(struct kmq_msg *msg,
+					     struct kmq_msg **spares)
 {
-	if (unlikely(!kmq_msg_is_short(msg->length, msg->member))) {
+	if (!kmq_msg_unref(msg))
+		return;
+	kmq_msg_strip(msg);
+	if (unlikely(msg->cache >= KMQ_SPARE_CACHES)) {
 		kmq_msg_release(msg);
 		return;
 	}
@@ -504,10 +270,7 @@ static void kmq_msg_spare(struct kmq_msg *msg, struct kmq_msg **spares)
  */
 void kmq_msg_retire(struct kmq_msg *msg, struct kmq_msg **spares)
 {
-	if (!kmq_msg_unref(msg))
-		return;
-	kmq_msg_strip(msg);
-	kmq_msg_spare(msg, spares);
+	__kmq_msg_retire(msg, spares);
 }
 
 /**
@@ -522,30 +285,9 @@ struct kmq_msg *kmq_msg_retire_run(struct kmq_msg **msgs, u32 count)
 	struct kmq_msg *spares = NULL;
 	u32 i;
 
-	for (i = 0; i < count; i++) {
-		struct kmq_msg *msg = msgs[i];
-
-		if (!kmq_msg_unref(msg))
-			continue;
-		if (unlikely(kmq_msg_has_parts(msg)))
-			kmq_msg_strip(msg);
-		kmq_msg_spare(msg, &spares);
-	}
+	for (i = 0; i < count; i++)
+		__kmq_msg_retire(msgs[i], &spares);
 	return spares;
-}
-
-/**
- * kmq_msg_recycle - give a reference back; the last one makes the message a spare
- *	one of its queue
- * @msg: message, off every list and index
- * @spares: spare messages of the queue
- */
-void kmq_msg_recycle(struct kmq_msg *msg, struct kmq_msg **spares)
-{
-	struct kmq_msg *own = NULL;
-
-	kmq_msg_retire(msg, &own);
-	kmq_msg_spares_put(spares, own);
 }
 
 /**
@@ -555,38 +297,18 @@ void kmq_msg_recycle(struct kmq_msg *msg, struct kmq_msg **spares)
  * @member: it will have a group part
  *
  * Return: a message like one from kmq_msg_alloc(), but that it may have a context;
- * or NULL if there is none, or the first one is too short or of the other kind: a
- * queue that has both has few of each in a row.
+ * or NULL if there is none, or the first one is of another size.
  */
 struct kmq_msg *kmq_msg_reuse(struct kmq_msg **spares, u32 length, bool member)
 {
 	struct kmq_msg *msg = *spares;
+	int index = kmq_msg_cache_index(length, member);
 
-	if (!msg)
+	if (!msg || msg->cache != index)
 		return NULL;
-	if (likely(!member)) {
-		if (msg->member || !kmq_msg_is_short(length, false))
-			return NULL;
-		*spares = msg->next_spare;
-		kmq_msg_init(msg, length, kmq_msg_short_index(false), false);
-	} else {
-		if (!msg->member || !kmq_msg_is_short(length, true))
-			return NULL;
-		*spares = msg->next_spare;
-		kmq_msg_init(msg, length, kmq_msg_short_index(true), true);
-	}
+	*spares = msg->next_spare;
+	kmq_msg_init(msg, length, index, member);
 	return msg;
-}
-
-/**
- * kmq_msg_spares_get - take the spare messages of a queue
- * @spares: where the queue keeps them
- *
- * Return: all of them, the caller's now, or NULL.
- */
-struct kmq_msg *kmq_msg_spares_get(struct kmq_msg **spares)
-{
-	return READ_ONCE(*spares) ? xchg(spares, NULL) : NULL;
 }
 
 /**
@@ -634,10 +356,9 @@ struct kmq_reply *kmq_reply_alloc(const u8 *q, const u8 *qmgr)
 	return reply;
 }
 
-void kmq_reply_put(struct kmq_reply *reply)
+/* For kmq_reply_put(). */
+void kmq_reply_free(struct kmq_reply *reply)
 {
-	if (!refcount_dec_and_test(&reply->ref))
-		return;
 	if (reply->putter)
 		put_cred(reply->putter);
 	kfree(reply);

@@ -16,7 +16,6 @@
 
 struct cred;
 struct kmq_context_ref;
-struct kmq_expiry;
 struct kmq_queue;
 struct kmq_group;
 struct kmq_segments;
@@ -101,18 +100,6 @@ struct kmq_member {
 };
 
 /**
- * struct kmq_expiry - what a message that expires has in addition
- * @node: in kmq_store.expiring while the message is AVAILABLE
- * @deadline: CLOCK_MONOTONIC at which it expires, ns
- * @msg: the message
- */
-struct kmq_expiry {
-	struct rb_node node;
-	u64 deadline;
-	struct kmq_msg *msg;
-};
-
-/**
  * struct kmq_chunk - message data that does not fit behind the message itself
  * @next: following chunk
  * @length: bytes at @data
@@ -131,11 +118,13 @@ struct kmq_chunk {
  * @order_node: in one of kmq_store.order
  * @id_node: in kmq_store.by_msg_id
  * @correl_node: in kmq_store.by_correl_id, unless the identifier is null
+ * @expiry_node: in kmq_store.expiring, if it has a @deadline
  * @link: list of the one who owns the message while it is out of the store; else
  *	empty, or on a list of messages still to be offered to waiters
  * @ref: one for being on the queue, one for each copy-out under way
  * @state: enum kmq_msg_state
  * @class: index into kmq_store.order while AVAILABLE
+ * @cache: which of the slab caches it is from
  * @persistent: resolved persistence
  * @co_op_mark: has a co-operative browse mark
  * @own_put: taken by the unit of work that put it: backing out ends it (M-STO-7)
@@ -152,7 +141,7 @@ struct kmq_chunk {
  * @backout_count: M-BOC-1
  * @md: descriptor as stored
  * @put_time: CLOCK_REALTIME of the put, ns
- * @expiry: when it expires, or NULL
+ * @deadline: CLOCK_MONOTONIC at which it expires, ns; 0: never
  * @queue: queue it is on
  * @context: shared context
  * @reply: reply-to names, or NULL if blank
@@ -169,10 +158,12 @@ struct kmq_msg {
 	struct rb_node order_node;
 	struct rb_node id_node;
 	struct rb_node correl_node;
+	struct rb_node expiry_node;
 	struct list_head link;
 	refcount_t ref;
 	u8 state;
 	u8 class;
+	u8 cache;
 	bool persistent : 1;
 	bool co_op_mark : 1;
 	bool own_put : 1;
@@ -188,7 +179,7 @@ struct kmq_msg {
 	s32 backout_count;
 	struct kmq_md md;
 	u64 put_time;
-	struct kmq_expiry *expiry;
+	u64 deadline;
 	struct kmq_queue *queue;
 	struct kmq_context_ref *context;
 	struct kmq_reply *reply;
@@ -223,7 +214,7 @@ static inline struct kmq_msg *kmq_msg_hold(struct kmq_msg *msg)
 
 static inline bool kmq_msg_expired(const struct kmq_msg *msg, u64 now)
 {
-	return msg->expiry && msg->expiry->deadline <= now;
+	return msg->deadline && msg->deadline <= now;
 }
 
 /* Its priority, of those that there are (M-PRI); FIFO does not matter. */
@@ -240,7 +231,7 @@ static inline bool kmq_msg_is_report(const struct kmq_msg *msg)
 /* Does getting it touch nothing but the message and its group? */
 static inline bool kmq_msg_is_quiet(const struct kmq_msg *msg)
 {
-	return !msg->expiry && hlist_empty(&msg->marks) &&
+	return !msg->deadline && hlist_empty(&msg->marks) &&
 	       !(msg->md.report & MQRO_COD);
 }
 
@@ -251,7 +242,6 @@ static inline bool kmq_msg_is_plain(const struct kmq_msg *msg)
 }
 
 struct kmq_msg *kmq_msg_alloc(u32 length, bool member);
-int kmq_msg_add_expiry(struct kmq_msg *msg, u64 deadline);
 int kmq_msg_fill(struct kmq_msg *msg, struct iov_iter *from);
 int kmq_msg_fill_long(struct kmq_msg *msg, const void __user *from);
 int kmq_msg_copy_out(const struct kmq_msg *msg, u32 length,
@@ -265,10 +255,19 @@ void kmq_msg_free(struct kmq_msg *msg);
 void kmq_msg_drop(struct kmq_msg *msg);
 void kmq_msg_retire(struct kmq_msg *msg, struct kmq_msg **spares);
 struct kmq_msg *kmq_msg_retire_run(struct kmq_msg **msgs, u32 count);
-void kmq_msg_recycle(struct kmq_msg *msg, struct kmq_msg **spares);
 struct kmq_msg *kmq_msg_reuse(struct kmq_msg **spares, u32 length, bool member);
-struct kmq_msg *kmq_msg_spares_get(struct kmq_msg **spares);
 void kmq_msg_spares_free(struct kmq_msg *chain);
+
+/**
+ * kmq_msg_spares_get - take the spare messages of a queue
+ * @spares: where the queue keeps them
+ *
+ * Return: all of them, the caller's now, or NULL.
+ */
+static inline struct kmq_msg *kmq_msg_spares_get(struct kmq_msg **spares)
+{
+	return READ_ONCE(*spares) ? xchg(spares, NULL) : NULL;
+}
 
 /**
  * kmq_msg_spares_put - leave spare messages to a queue
@@ -341,7 +340,19 @@ static __always_inline int kmq_msg_copy_user(const struct kmq_msg *msg,
 }
 
 struct kmq_reply *kmq_reply_alloc(const u8 *q, const u8 *qmgr);
-void kmq_reply_put(struct kmq_reply *reply);
+void kmq_reply_free(struct kmq_reply *reply);
+
+static inline struct kmq_reply *kmq_reply_get(struct kmq_reply *reply)
+{
+	refcount_inc(&reply->ref);
+	return reply;
+}
+
+static inline void kmq_reply_put(struct kmq_reply *reply)
+{
+	if (refcount_dec_and_test(&reply->ref))
+		kmq_reply_free(reply);
+}
 
 int kmq_msg_cache_create(void);
 void kmq_msg_cache_destroy(void);

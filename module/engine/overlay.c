@@ -52,7 +52,7 @@ static bool kmq_overlay_shows_put(const struct kmq_take *take,
 	if (take->mode.own_persistent && !msg->persistent)
 		return false;
 	/* Uncommitted messages do not expire, but neither are they got. */
-	return !msg->expiry || !kmq_msg_expired(msg, now);
+	return !msg->deadline || !kmq_msg_expired(msg, now);
 }
 
 static void kmq_overlay_show_put(struct kmq_queue *queue, struct kmq_msg *msg)
@@ -173,7 +173,7 @@ struct kmq_msg *kmq_overlay_peek_locked(struct kmq_queue *queue,
 	if (want->min_level)
 		kmq_queue_expire_until_locked(queue, now);
 	while ((msg = kmq_search_first(&queue->store, want))) {
-		if (!msg->expiry || !kmq_msg_expired(msg, now))
+		if (!msg->deadline || !kmq_msg_expired(msg, now))
 			break;
 		kmq_queue_expire_locked(queue, msg);
 	}

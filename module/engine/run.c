@@ -4,7 +4,7 @@
  *
  * What is done for each message by itself elsewhere is done once here: counts,
  * indexes, the search for a place. A run is plain: none of its messages has a
- * group part, expires or is marked.
+ * group part or is marked.
  */
 #include "engine/mark.h"
 #include "engine/queue.h"
@@ -13,7 +13,7 @@
 /**
  * kmq_run_admit_locked - give messages their places, one behind the other
  * @queue: the queue, locked; it has room for all of them
- * @msgs: filled messages that nobody else knows, of the same priority
+ * @msgs: filled messages that nobody else knows, of the same priority and deadline
  * @count: how many, at least 1
  * @priority: their priority, 0..9
  * @pending: they wait for the commit, else they become visible
@@ -51,6 +51,8 @@ void kmq_run_admit_locked(struct kmq_queue *queue, struct kmq_msg **msgs,
 	} else {
 		kmq_store_add_run(&queue->store, msgs, count);
 		kmq_mark_arrival(queue, key);
+		if (msgs[0]->deadline)
+			kmq_queue_sweep_later(queue);
 	}
 }
 

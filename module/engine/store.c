@@ -31,12 +31,12 @@ static bool kmq_correl_id_less(const struct rb_node *a, const struct rb_node *b)
 
 static bool kmq_expiry_less(const struct rb_node *a, const struct rb_node *b)
 {
-	const struct kmq_expiry *x = rb_entry(a, struct kmq_expiry, node);
-	const struct kmq_expiry *y = rb_entry(b, struct kmq_expiry, node);
+	const struct kmq_msg *x = kmq_msg_of(a, expiry_node);
+	const struct kmq_msg *y = kmq_msg_of(b, expiry_node);
 
 	if (x->deadline != y->deadline)
 		return x->deadline < y->deadline;
-	return x->msg->key < y->msg->key;
+	return x->key < y->key;
 }
 
 /**
@@ -51,9 +51,9 @@ void kmq_store_init(struct kmq_store *store)
 	store->rise_steps = KMQ_AT_ONCE;
 }
 
-/* Into the trees of identifiers: by MsgId only if somebody asks, no null ones. */
-static __always_inline void kmq_store_add_ids(struct kmq_store *store,
-					      struct kmq_msg *msg)
+/* Into the other trees: by MsgId only if somebody asks, by no null CorrelId. */
+static __always_inline void kmq_store_enlist(struct kmq_store *store,
+					     struct kmq_msg *msg)
 {
 	if (msg->key < store->msg_ids_upto)
 		kmq_tree_add(&store->by_msg_id, &msg->id_node,
@@ -61,6 +61,11 @@ static __always_inline void kmq_store_add_ids(struct kmq_store *store,
 	if (!kmq_id_is_null(msg->md.correl_id))
 		kmq_tree_add(&store->by_correl_id, &msg->correl_node,
 			     kmq_correl_id_less);
+	if (msg->deadline) {
+		kmq_tree_add(&store->expiring, &msg->expiry_node,
+			     kmq_expiry_less);
+		store->expiring_count++;
+	}
 }
 
 /**
@@ -75,12 +80,7 @@ void kmq_store_add(struct kmq_store *store, struct kmq_msg *msg)
 	msg->state = KMQ_MSG_AVAILABLE;
 	msg->class = KMQ_CLASS_NONE;
 	WRITE_ONCE(store->count, store->count + 1);
-	kmq_store_add_ids(store, msg);
-	if (msg->expiry) {
-		kmq_tree_add(&store->expiring, &msg->expiry->node,
-			     kmq_expiry_less);
-		store->expiring_count++;
-	}
+	kmq_store_enlist(store, msg);
 	if (msg->member)
 		kmq_group_add(store, msg);
 	kmq_store_file(store, msg, kmq_msg_class(msg));
@@ -90,7 +90,7 @@ void kmq_store_add(struct kmq_store *store, struct kmq_msg *msg)
  * kmq_store_add_run - make messages AVAILABLE that follow each other
  * @store: the store
  * @msgs: messages on no list, in the order of their keys; no other key lies
- *	between these. None has a group part, expires or is marked
+ *	between these. None has a group part or is marked
  * @count: how many, at least 1
  *
  * Needs no memory.
@@ -109,7 +109,7 @@ void kmq_store_add_run(struct kmq_store *store, struct kmq_msg **msgs,
 
 		msg->state = KMQ_MSG_AVAILABLE;
 		msg->class = KMQ_CLASS_PLAIN;
-		kmq_store_add_ids(store, msg);
+		kmq_store_enlist(store, msg);
 		if (before)
 			kmq_tree_add_behind(order, &msg->order_node, before);
 		else
@@ -171,8 +171,8 @@ void kmq_store_del(struct kmq_store *store, struct kmq_msg *msg)
 		kmq_store_del_msg_id(store, msg);
 	if (!kmq_id_is_null(msg->md.correl_id))
 		kmq_tree_del(&store->by_correl_id, &msg->correl_node);
-	if (msg->expiry) {
-		kmq_tree_del(&store->expiring, &msg->expiry->node);
+	if (msg->deadline) {
+		kmq_tree_del(&store->expiring, &msg->expiry_node);
 		store->expiring_count--;
 	}
 	if (msg->member)
@@ -220,8 +220,8 @@ void kmq_store_del_run(struct kmq_store *store, struct kmq_msg **msgs,
 			kmq_store_del_msg_id(store, msg);
 		if (!kmq_id_is_null(msg->md.correl_id))
 			kmq_tree_del(&store->by_correl_id, &msg->correl_node);
-		if (msg->expiry) {
-			kmq_tree_del(&store->expiring, &msg->expiry->node);
+		if (msg->deadline) {
+			kmq_tree_del(&store->expiring, &msg->expiry_node);
 			store->expiring_count--;
 		}
 	}
@@ -363,10 +363,10 @@ struct kmq_msg *kmq_store_by_correl_id(const struct kmq_store *store,
  */
 struct kmq_msg *kmq_store_expired(const struct kmq_store *store, u64 now)
 {
-	struct kmq_expiry *expiry = rb_entry_safe(store->expiring.first,
-						  struct kmq_expiry, node);
+	struct kmq_msg *msg =
+		rb_entry_safe(store->expiring.first, struct kmq_msg, expiry_node);
 
-	return expiry && expiry->deadline <= now ? expiry->msg : NULL;
+	return msg && msg->deadline <= now ? msg : NULL;
 }
 
 /**
@@ -376,8 +376,8 @@ struct kmq_msg *kmq_store_expired(const struct kmq_store *store, u64 now)
  */
 bool kmq_store_has_live(const struct kmq_store *store, u64 now)
 {
-	struct kmq_expiry *last = rb_entry_safe(store->expiring.last,
-						struct kmq_expiry, node);
+	struct kmq_msg *last =
+		rb_entry_safe(store->expiring.last, struct kmq_msg, expiry_node);
 
 	return store->count > store->expiring_count ||
 	       (last && last->deadline > now);
@@ -391,8 +391,8 @@ bool kmq_store_has_live(const struct kmq_store *store, u64 now)
  */
 u64 kmq_store_deadline(const struct kmq_store *store)
 {
-	struct kmq_expiry *expiry = rb_entry_safe(store->expiring.first,
-						  struct kmq_expiry, node);
+	struct kmq_msg *msg =
+		rb_entry_safe(store->expiring.first, struct kmq_msg, expiry_node);
 
-	return expiry ? expiry->deadline : U64_MAX;
+	return msg ? msg->deadline : U64_MAX;
 }

@@ -61,7 +61,7 @@
  * @order: messages by key, one tree for each class
  * @by_msg_id: messages by (MsgId, key), see @msg_ids_upto
  * @by_correl_id: messages with a CorrelId that is not null, by (CorrelId, key)
- * @expiring: struct kmq_expiry by (deadline, key)
+ * @expiring: messages that expire, by (deadline, key)
  * @groups: struct kmq_group by GroupId
  * @spare: memory for a group object, or NULL; by xchg()
  * @changed: struct kmq_group that lost a message or became more complete, and

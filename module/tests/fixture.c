@@ -172,9 +172,7 @@ struct kmq_msg *kmq_fix_msg(struct kunit *test, const struct kmq_spec *spec)
 		msg->member->offset = spec->offset;
 		msg->member->original_length = spec->original;
 	}
-	if (spec->deadline)
-		KUNIT_ASSERT_EQ(test, kmq_msg_add_expiry(msg, spec->deadline),
-				0);
+	msg->deadline = spec->deadline;
 	return msg;
 }
 

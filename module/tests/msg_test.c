@@ -9,11 +9,11 @@
 #include "fixture.h"
 
 /* The caches and chunks of msg.c, written down a second time on purpose. */
-static const unsigned int kmq_sizes[] = { 376, 504, 568, 1016, 2040, 4088 };
+static const unsigned int kmq_sizes[] = { 376, 504, 568, 1016, 2040, 4088, 4600 };
 
 #define KMQ_HEAD	sizeof(struct kmq_msg)
 #define KMQ_MEMBER	sizeof(struct kmq_member)
-#define KMQ_INLINE_MAX	(4088 - KMQ_HEAD)
+#define KMQ_INLINE_MAX	(4600 - KMQ_HEAD)
 #define KMQ_SMALL	(PAGE_SIZE - sizeof(struct kmq_chunk))
 #define KMQ_LARGE	(8 * PAGE_SIZE - sizeof(struct kmq_chunk))
 
@@ -26,6 +26,7 @@ static const u32 kmq_msg_lengths[] = {
 	568 - KMQ_HEAD - 1, 568 - KMQ_HEAD, 568 - KMQ_HEAD + 1,
 	1016 - KMQ_HEAD - 1, 1016 - KMQ_HEAD, 1016 - KMQ_HEAD + 1,
 	2040 - KMQ_HEAD - 1, 2040 - KMQ_HEAD, 2040 - KMQ_HEAD + 1,
+	4088 - KMQ_HEAD - 1, 4088 - KMQ_HEAD, 4088 - KMQ_HEAD + 1,
 	KMQ_INLINE_MAX - KMQ_MEMBER - 1, KMQ_INLINE_MAX - KMQ_MEMBER,
 	KMQ_INLINE_MAX - KMQ_MEMBER + 1,
 	KMQ_INLINE_MAX - 1, KMQ_INLINE_MAX, KMQ_INLINE_MAX + 1,
@@ -220,10 +221,9 @@ static void kmq_msg_is_small(struct kunit *test)
 static void kmq_msg_expiry(struct kunit *test)
 {
 	struct kmq_msg *msg = kmq_msg_alloc(0, false);
-	u32 memory = msg->memory;
 
-	KUNIT_ASSERT_EQ(test, kmq_msg_add_expiry(msg, 1000), 0);
-	KUNIT_EXPECT_EQ(test, msg->memory - memory, sizeof(struct kmq_expiry));
+	KUNIT_ASSERT_NOT_ERR_OR_NULL(test, msg);
+	msg->deadline = 1000;
 	KUNIT_EXPECT_FALSE(test, kmq_msg_expired(msg, 999));
 	KUNIT_EXPECT_TRUE(test, kmq_msg_expired(msg, 1000));
 	KUNIT_EXPECT_TRUE(test, kmq_msg_expired(msg, 1001));
@@ -263,7 +263,7 @@ static void kmq_msg_shares(struct kunit *test)
 	kmq_context_put(b);
 }
 
-/* A spare message is used again for one of its kind only, and begins anew. */
+/* A spare message is used again for one of its size only, and begins anew. */
 static void kmq_msg_spare_kinds(struct kunit *test)
 {
 	struct kmq_msg *plain = kmq_msg_alloc(10, false);

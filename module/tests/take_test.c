@@ -396,7 +396,7 @@ static void kmq_take_expired_lock(struct kunit *test)
 
 	msg = kmq_fix_put(test, queue, KMQ_SPEC(.deadline = KTIME_MAX));
 	KUNIT_EXPECT_PTR_EQ(test, kmq_browse(test, handle, 0, true, true), msg);
-	msg->expiry->deadline = 1;
+	msg->deadline = 1;
 	KUNIT_EXPECT_NULL(test, kmq_fix_remove(test, handle, false));
 	KUNIT_EXPECT_EQ(test, queue->locked, 0);
 	KUNIT_EXPECT_EQ(test, queue->depth, 0);

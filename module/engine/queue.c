@@ -119,6 +119,14 @@ void kmq_queue_offer_locked(struct kmq_queue *queue, struct list_head *msgs)
 		kmq_waiters_settle_locked(queue);
 }
 
+static inline void kmq_queue_untie(struct kmq_queue *queue, struct kmq_msg *msg)
+{
+	if (!hlist_empty(&msg->marks))
+		kmq_marks_drop(queue, msg);
+	if (msg->member)
+		kmq_group_detach(&queue->store, msg);
+}
+
 /**
  * kmq_queue_detach_locked - a message the queue is no longer charged with leaves
  *	it for good
@@ -127,10 +135,22 @@ void kmq_queue_offer_locked(struct kmq_queue *queue, struct list_head *msgs)
  */
 void kmq_queue_detach_locked(struct kmq_queue *queue, struct kmq_msg *msg)
 {
-	kmq_marks_drop(queue, msg);
-	if (msg->member)
-		kmq_group_detach(&queue->store, msg);
+	kmq_queue_untie(queue, msg);
 	kmq_msg_drop(msg);
+}
+
+/**
+ * kmq_queue_retire_locked - kmq_queue_forget_locked(), but keep the memory
+ * @queue: its queue, locked
+ * @msg: message outside the store that counts no more
+ * @spares: as for kmq_msg_retire()
+ */
+void kmq_queue_retire_locked(struct kmq_queue *queue, struct kmq_msg *msg,
+			     struct kmq_msg **spares)
+{
+	kmq_queue_uncharge(queue, msg);
+	kmq_queue_untie(queue, msg);
+	kmq_msg_retire(msg, spares);
 }
 
 /**
@@ -438,6 +458,7 @@ static void kmq_queue_free(struct work_struct *work)
 	kmq_queue_purge_locked(queue);
 	mutex_unlock(&queue->lock);
 	kmq_msg_spares_free(queue->spares);
+	kfree(queue->spare_part);
 	kmq_group_spare_free(&queue->store);
 	mutex_destroy(&queue->lock);
 	kmq_qmgr_put(queue->qmgr);

@@ -86,6 +86,7 @@ struct kmq_handle;
  * @total_puts: messages put
  * @total_gets: messages got
  * @spares: free messages for the next puts, see kmq_msg_spares_put(); by xchg()
+ * @spare_part: empty part for the next unit of work, or NULL; by xchg()
  * @poll: pollers
  * @sweep_at: jiffies
  * @sweep: discards expired messages and drops old marks
@@ -138,6 +139,7 @@ struct kmq_queue {
 	u64 total_puts;
 	u64 total_gets;
 	struct kmq_msg *spares;
+	struct kmq_uow_queue *spare_part;
 	wait_queue_head_t poll;
 	unsigned long sweep_at;
 	struct delayed_work sweep;
@@ -285,6 +287,8 @@ void kmq_queue_discard_locked(struct kmq_queue *queue, struct kmq_msg *msg);
 void kmq_queue_detach_locked(struct kmq_queue *queue, struct kmq_msg *msg);
 void kmq_queue_leave_group(struct kmq_queue *queue, struct kmq_msg *msg);
 void kmq_queue_forget_locked(struct kmq_queue *queue, struct kmq_msg *msg);
+void kmq_queue_retire_locked(struct kmq_queue *queue, struct kmq_msg *msg,
+			     struct kmq_msg **spares);
 void kmq_queue_purge_locked(struct kmq_queue *queue);
 void kmq_queue_sweep_later(struct kmq_queue *queue);
 

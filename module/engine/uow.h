@@ -91,6 +91,7 @@ struct kmq_uow_queue *kmq_uow_join(struct kmq_unit *uow,
 				   struct kmq_queue *queue);
 struct kmq_uow_queue *kmq_uow_part(struct kmq_unit *uow,
 				   const struct kmq_queue *queue);
+void kmq_uow_part_free(struct kmq_unit *uow, struct kmq_uow_queue *part);
 void kmq_uow_use_put(struct kmq_unit *uow, struct kmq_handle *handle);
 void kmq_uow_use_removed(struct kmq_unit *uow, struct kmq_handle *handle);
 void kmq_uow_leave(struct kmq_handle *handle);

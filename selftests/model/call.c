@@ -23,7 +23,7 @@ static const char *const field_names[F_COUNT] = {
 	"correl", "group", "seq", "offset", "flags", "original", "priority",
 	"persistence", "report", "type", "feedback", "expiry", "ccsid",
 	"encoding", "reply", "mde", "context", "match", "token", "wait", "attr",
-	"value",
+	"value", "join",
 };
 
 static const char *const op_names[OP_COUNT] = {

@@ -47,6 +47,7 @@ enum field {
 	F_WAIT,
 	F_ATTR,		/* index of call_attrs */
 	F_VALUE,
+	F_JOIN,		/* enum join */
 	F_COUNT,
 };
 
@@ -62,6 +63,18 @@ enum mde {
 	MDE_PLAIN,		/* they are in the MQMD too */
 	MDE_COUNT,
 };
+
+/*
+ * A put or get can form a vector with the call before it, if that is of the same
+ * kind and handle. The model makes them one by one.
+ */
+enum join {
+	ALONE, JOINED,
+	SHARING,		/* one MQPMO or MQGMO for both, if equal */
+};
+
+/* More than the library gives the kernel at a time. */
+#define CALL_VECTOR	40
 
 struct call {
 	enum op op;

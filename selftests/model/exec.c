@@ -3,261 +3,13 @@
  * exec: makes each call of a list on the model and on the queue manager, and
  * compares all that comes back.
  */
-#include <stdarg.h>
 #include <stdio.h>
-#include <stdlib.h>
-#include "../mqi.h"
-#include "call.h"
+#include "exec.h"
 
-#define QUEUE		"KM.MODEL"
-#define CAP		1536
-#define MAX_IDS		4096
-
-struct ids {
-	MQBYTE id[MAX_IDS][24];
-	int n;
-};
-
-static struct {
-	struct model m;
-	MQHCONN hc[MODEL_CONNS];
-	MQHOBJ ho[MODEL_HANDLES];
-	struct ids msgs, groups, tokens;
-	int puts;
-	char *diff;
-	bool ready;
-} x;
-
-long exec_count;
+struct exec x;
+struct side kernel, model;
+long exec_count, exec_in_vectors;
 bool exec_reads_ahead;
-static long reasons[3000];
-
-/* What a call works on; one for each side. */
-struct side {
-	MQMD md;
-	MQGMO gmo;
-	MQPMO pmo;
-	MQLONG data_len;
-	struct rc r;
-	unsigned char buf[CAP];
-};
-
-static struct side kernel, model;
-
-__attribute__((format(printf, 1, 2)))
-static void differ(const char *text, ...)
-{
-	size_t l = strlen(x.diff);
-	va_list ap;
-
-	va_start(ap, text);
-	vsnprintf(x.diff + l, DIFF_LEN - l, text, ap);
-	va_end(ap);
-}
-
-/* --- identifiers ---------------------------------------------------------- */
-
-static bool is_known(const struct ids *ids, const void *id, size_t len)
-{
-	int i;
-
-	for (i = 0; i < ids->n; i++)
-		if (!memcmp(ids->id[i], id, len))
-			return true;
-	return false;
-}
-
-static void keep(struct ids *ids, const void *id, size_t len)
-{
-	if (ids->n == MAX_IDS)
-		return;
-	memset(ids->id[ids->n], 0, 24);
-	memcpy(ids->id[ids->n++], id, len);
-}
-
-static void last_of(const struct ids *ids, int back, void *id, size_t len)
-{
-	if (back < ids->n)
-		memcpy(id, ids->id[ids->n - 1 - back], len);
-}
-
-static void pick_id(const struct ids *ids, const char *word, int which,
-		    MQBYTE *id)
-{
-	memset(id, 0, 24);
-	if (!which)
-		return;
-	snprintf((char *)id, 24, "%s%d", word, which);
-	if (which > CALL_FIXED_IDS)
-		last_of(ids, which - CALL_FIXED_IDS - 1, id, 24);
-}
-
-static void pick_token(int which, MQBYTE *token)
-{
-	memset(token, which ? 0x77 : 0, 16);
-	if (which > 1)
-		last_of(&x.tokens, which - 2, token, 16);
-}
-
-/* A generated identifier has its shape (M-ID-2) and is new. */
-static void learn_id(struct ids *ids, MQBYTE *ours, const MQBYTE *real,
-		     const char *what)
-{
-	if (!model_is_placeholder(ours))
-		return;
-	if (!id_generated(real) || is_known(&x.msgs, real, 24) ||
-	    is_known(&x.groups, real, 24)) {
-		differ("  %s is not a new identifier\n", what);
-		return;
-	}
-	keep(ids, real, 24);
-	model_learn(&x.m, ours, real, 24);
-	memcpy(ours, real, 24);
-}
-
-static void learn_token(MQBYTE *ours, const MQBYTE *real)
-{
-	if (!model_is_placeholder(ours))
-		return;
-	if (all_zero(real, 16) || is_known(&x.tokens, real, 16)) {
-		differ("  MsgToken is not a new one\n");
-		return;
-	}
-	keep(&x.tokens, real, 16);
-	model_learn(&x.m, ours, real, 16);
-	memcpy(ours, real, 16);
-}
-
-static void learn_time(MQMD *ours, const MQMD *real)
-{
-	const char *when = (const char *)real + MODEL_TIME;
-	int i;
-
-	if (!model_is_placeholder(ours->PutDate))
-		return;
-	for (i = 0; i < 16; i++)
-		if (when[i] < '0' || when[i] > '9') {
-			differ("  PutDate, PutTime: %.16s\n", when);
-			return;
-		}
-	model_learn(&x.m, (char *)ours + MODEL_TIME, when, 16);
-	memcpy((char *)ours + MODEL_TIME, when, 16);
-}
-
-static void learn_all(void)
-{
-	struct ids *ids = &x.msgs;
-
-	learn_id(ids, model.md.MsgId, kernel.md.MsgId, "MsgId");
-	learn_id(ids, model.md.CorrelId, kernel.md.CorrelId, "CorrelId");
-	if (kernel.md.Version >= 2)
-		learn_id(&x.groups, model.md.GroupId, kernel.md.GroupId,
-			 "GroupId");
-	learn_time(&model.md, &kernel.md);
-}
-
-/* --- comparison ----------------------------------------------------------- */
-
-struct part {
-	const char *name;
-	int offset, size;
-};
-
-#define PART(type, field) \
-	{ #field, offsetof(type, field), sizeof(((type *)0)->field) }
-
-static const struct part md_parts[] = {
-	PART(MQMD, Version), PART(MQMD, Report), PART(MQMD, MsgType),
-	PART(MQMD, Expiry), PART(MQMD, Feedback), PART(MQMD, Encoding),
-	PART(MQMD, CodedCharSetId), PART(MQMD, Format), PART(MQMD, Priority),
-	PART(MQMD, Persistence), PART(MQMD, MsgId), PART(MQMD, CorrelId),
-	PART(MQMD, BackoutCount), PART(MQMD, ReplyToQ),
-	PART(MQMD, ReplyToQMgr), PART(MQMD, UserIdentifier),
-	PART(MQMD, AccountingToken), PART(MQMD, ApplIdentityData),
-	PART(MQMD, PutApplType), PART(MQMD, PutApplName), PART(MQMD, PutDate),
-	PART(MQMD, PutTime), PART(MQMD, ApplOriginData), PART(MQMD, GroupId),
-	PART(MQMD, MsgSeqNumber), PART(MQMD, Offset), PART(MQMD, MsgFlags),
-	PART(MQMD, OriginalLength), { NULL },
-};
-
-static const struct part gmo_parts[] = {
-	PART(MQGMO, Options), PART(MQGMO, WaitInterval), PART(MQGMO, Signal1),
-	PART(MQGMO, ResolvedQName), PART(MQGMO, MatchOptions),
-	PART(MQGMO, GroupStatus), PART(MQGMO, SegmentStatus),
-	PART(MQGMO, Segmentation), PART(MQGMO, Reserved1),
-	PART(MQGMO, MsgToken), PART(MQGMO, ReturnedLength),
-	PART(MQGMO, MsgHandle), { NULL },
-};
-
-static const struct part pmo_parts[] = {
-	PART(MQPMO, Options), PART(MQPMO, Context), PART(MQPMO, KnownDestCount),
-	PART(MQPMO, UnknownDestCount), PART(MQPMO, InvalidDestCount),
-	PART(MQPMO, ResolvedQName), PART(MQPMO, ResolvedQMgrName), { NULL },
-};
-
-static void show(const unsigned char *p, int n)
-{
-	MQLONG v;
-	int i;
-
-	memcpy(&v, p, 4);
-	if (n == 4)
-		differ("%d", v);
-	for (i = 0; n != 4 && i < n && i < 24; i++)
-		differ(p[i] >= ' ' && p[i] < 127 ? "%c" : "\\%x", p[i]);
-}
-
-static void compare_struct(const void *want, const void *got, size_t size,
-			   const struct part *p)
-{
-	const unsigned char *w = want, *g = got;
-
-	if (!memcmp(want, got, size))
-		return;
-	for (; p->name; p++) {
-		if (!memcmp(w + p->offset, g + p->offset, p->size))
-			continue;
-		differ("  %s: model ", p->name);
-		show(w + p->offset, p->size);
-		differ(", kernel ");
-		show(g + p->offset, p->size);
-		differ("\n");
-	}
-	if (!*x.diff)
-		differ("  a field that is never written\n");
-}
-
-static void compare_data(void)
-{
-	int i;
-
-	if (model.data_len != kernel.data_len)
-		differ("  DataLength: model %d, kernel %d\n", model.data_len,
-		       kernel.data_len);
-	for (i = 0; i < CAP && model.buf[i] == kernel.buf[i]; i++)
-		;
-	if (i < CAP)
-		differ("  data from byte %d on: model %#x, kernel %#x\n", i,
-		       model.buf[i], kernel.buf[i]);
-}
-
-static void compare_rc(void)
-{
-	if (kernel.r.rc >= 0 && kernel.r.rc < 3000)
-		reasons[kernel.r.rc]++;
-	if (model.r.cc != kernel.r.cc || model.r.rc != kernel.r.rc)
-		differ("  result: model %s, kernel %s\n",
-		       outcome(model.r.cc, model.r.rc),
-		       outcome(kernel.r.cc, kernel.r.rc));
-}
-
-static void compare_depth(void)
-{
-	int want = model_depth(&x.m), got = depth(QUEUE);
-
-	if (want != got)
-		differ("  CurrentQDepth: model %d, kernel %d\n", want, got);
-}
 
 /* --- calls ---------------------------------------------------------------- */
 
@@ -331,8 +83,7 @@ static int prepare_mde(const struct call *c)
 	return kind == MDE_SHORT ? 0 : sizeof(mde);
 }
 
-/* Returns BufferLength. */
-static MQLONG prepare_put(const struct call *c)
+void prepare_put(const struct call *c)
 {
 	int mde = 0;
 
@@ -351,52 +102,45 @@ static MQLONG prepare_put(const struct call *c)
 		mde = prepare_mde(c);
 	for (i = 0; i < c->f[F_LEN] && i < CAP - mde; i++)
 		kernel.buf[mde + i] = (x.puts * 31 + i * 7) | 1;
-	model.md = kernel.md;
-	model.pmo = kernel.pmo;
-	return c->f[F_LEN] + mde;
+	kernel.len = c->f[F_LEN] + mde;
+	model = kernel;
 }
 
-/* MQPUT or MQPUT1, as the model was asked to do. */
-static void real_put(const struct put_call *p)
+/* Makes on the model a put that the kernel has made. */
+void follow_put(const struct call *c)
 {
-	MQMD *md = p->md ? &kernel.md : NULL;
-	MQPMO *pmo = p->pmo ? &kernel.pmo : NULL;
-	MQOD od = { MQOD_DEFAULT };
+	struct put_call p = {
+		.handle = c->op == OP_PUT ? c->f[F_HANDLE] : -1,
+		.conn = conn_of(c), .md = md_of(c, &model),
+		.pmo = options_of(c, &model), .context = c->f[F_CONTEXT],
+		.len = model.len, .buf = buffer_of(c, &model),
+	};
 
-	FIELD_SET(od.ObjectName, QUEUE);
-	if (p->handle < 0)
-		MQPUT1(x.hc[p->conn], &od, md, pmo, p->len, (void *)p->buf,
-		       &kernel.r.cc, &kernel.r.rc);
-	else
-		MQPUT(x.hc[p->conn], x.ho[p->handle], md, pmo, p->len,
-		      (void *)p->buf, &kernel.r.cc, &kernel.r.rc);
+	model.r = model_put(&x.m, &p);
+	compare_rc();
+	if (!*x.diff)
+		compare_md();
 }
 
 static void do_put(const struct call *c)
 {
-	int h = c->op == OP_PUT ? c->f[F_HANDLE] : -1, broken = c->f[F_BROKEN];
-	struct put_call p;
-	MQLONG len = prepare_put(c);
+	MQOD od = { MQOD_DEFAULT };
+	struct side *k = &kernel;
 
-	p = (struct put_call){
-		.handle = h, .conn = h < 0 ? c->f[F_CONN] : x.m.h[h].conn,
-		.md = broken == NO_MD ? NULL : &model.md,
-		.pmo = broken == NO_OPTIONS ? NULL : &model.pmo,
-		.context = c->f[F_CONTEXT], .len = len,
-		.buf = broken == NO_BUFFER ? NULL : kernel.buf,
-	};
-	model.r = model_put(&x.m, &p);
-	real_put(&p);
-	compare_rc();
-	if (*x.diff)
-		return;
-	if (kernel.r.cc != MQCC_FAILED)
-		learn_all();
-	compare_struct(&model.md, &kernel.md, sizeof(MQMD), md_parts);
-	compare_struct(&model.pmo, &kernel.pmo, sizeof(MQPMO), pmo_parts);
+	prepare_put(c);
+	FIELD_SET(od.ObjectName, QUEUE);
+	if (c->op == OP_PUT1)
+		MQPUT1(x.hc[conn_of(c)], &od, md_of(c, k), options_of(c, k),
+		       k->len, buffer_of(c, k), &k->r.cc, &k->r.rc);
+	else
+		MQPUT(x.hc[conn_of(c)], x.ho[c->f[F_HANDLE]], md_of(c, k),
+		      options_of(c, k), k->len, buffer_of(c, k), &k->r.cc,
+		      &k->r.rc);
+	follow_put(c);
+	compare_options(c);
 }
 
-static void prepare_get(const struct call *c)
+void prepare_get(const struct call *c)
 {
 	static const MQGMO none = { MQGMO_DEFAULT };
 
@@ -412,40 +156,39 @@ static void prepare_get(const struct call *c)
 	pick_token(c->f[F_TOKEN], kernel.gmo.MsgToken);
 	if (c->f[F_BROKEN] == BAD_OPTIONS)
 		kernel.gmo.StrucId[0] = 'X';
+	kernel.len = c->f[F_LEN];
 	kernel.data_len = 12345;
 	memset(kernel.buf, POISON, CAP);
 	model = kernel;
 }
 
-static void do_get(const struct call *c)
+/* Makes on the model a get that the kernel has made. */
+void follow_get(const struct call *c)
 {
-	int h = c->f[F_HANDLE], broken = c->f[F_BROKEN];
-	MQHCONN hc = x.hc[x.m.h[h].conn];
-	struct get_call g;
-
-	prepare_get(c);
-	g = (struct get_call){
-		.handle = h, .md = broken == NO_MD ? NULL : &model.md,
-		.gmo = broken == NO_OPTIONS ? NULL : &model.gmo,
-		.len = c->f[F_LEN],
-		.buf = broken == NO_BUFFER ? NULL : model.buf,
-		.data_len = broken == NO_LENGTH ? NULL : &model.data_len,
+	struct get_call g = {
+		.handle = c->f[F_HANDLE], .md = md_of(c, &model),
+		.gmo = options_of(c, &model), .len = model.len,
+		.buf = buffer_of(c, &model), .data_len = length_of(c, &model),
 	};
+
 	model.r = model_get(&x.m, &g);
-	MQGET(hc, x.ho[h], g.md ? &kernel.md : NULL,
-	      g.gmo ? &kernel.gmo : NULL, g.len, g.buf ? kernel.buf : NULL,
-	      g.data_len ? &kernel.data_len : NULL, &kernel.r.cc,
-	      &kernel.r.rc);
 	compare_rc();
 	if (*x.diff)
 		return;
-	if (kernel.r.cc != MQCC_FAILED) {
-		learn_all();
-		learn_token(model.gmo.MsgToken, kernel.gmo.MsgToken);
-	}
-	compare_struct(&model.md, &kernel.md, sizeof(MQMD), md_parts);
-	compare_struct(&model.gmo, &kernel.gmo, sizeof(MQGMO), gmo_parts);
+	compare_md();
 	compare_data();
+}
+
+static void do_get(const struct call *c)
+{
+	struct side *k = &kernel;
+
+	prepare_get(c);
+	MQGET(x.hc[conn_of(c)], x.ho[c->f[F_HANDLE]], md_of(c, k),
+	      options_of(c, k), k->len, buffer_of(c, k), length_of(c, k),
+	      &k->r.cc, &k->r.rc);
+	follow_get(c);
+	compare_options(c);
 }
 
 static void do_open(const struct call *c)
@@ -657,26 +400,19 @@ static bool finish(void)
 
 int exec_calls(const struct call *calls, int n, char *diff)
 {
-	int i;
+	int i, len;
 
 	start_run(diff);
 	if (*diff)
 		return 0;
-	for (i = 0; i < n; i++)
-		if (!exec_one(&calls[i]))
-			return i;
+	for (i = 0; i < n; i += len) {
+		const struct call *c = &calls[i];
+
+		len = vector_length(c, n - i);
+		if (len > 1 ? !exec_vector(c, len) : !exec_one(c))
+			return i + len - 1;
+	}
 	return finish() ? -1 : n;
-}
-
-void exec_summary(void)
-{
-	int i;
-
-	printf("reasons:");
-	for (i = 0; i < 3000; i++)
-		if (reasons[i])
-			printf(" %d:%ld", i, reasons[i]);
-	printf("\n");
 }
 
 void exec_end(void)

@@ -16,6 +16,9 @@ struct gen {
 	int n_pending;
 	struct call like;		/* is made again as often as that */
 	int repeats;
+	struct call last[2][MODEL_HANDLES];	/* put and get of each handle */
+	int joining;			/* items a vector is still to get */
+	int unlike;			/* percent of them that are new calls */
 	int started;
 	/* habits of this seed */
 	int groups, persistent, mixed;
@@ -573,7 +576,6 @@ static void gen_close(struct gen *g, struct call *c, int h)
 /* Programs make one call like the other: so that some do this here, too. */
 static void gen_repeat(struct gen *g, struct call *c)
 {
-	g->repeats--;
 	*c = g->like;
 	if (c->op == OP_GET) {
 		if (chance(g, 15))
@@ -590,7 +592,21 @@ static void gen_repeat(struct gen *g, struct call *c)
 					   MQMF_LAST_SEGMENT);
 }
 
-void gen_call(struct gen *g, struct call *c)
+static void gen_pending(struct gen *g, struct call *c)
+{
+	*c = g->pending[0];
+	memmove(&g->pending[0], &g->pending[1], --g->n_pending * sizeof(*c));
+}
+
+/* A handle's last put or get once more, whatever has happened since. */
+static bool gen_last(struct gen *g, struct call *c, enum op op, int h)
+{
+	*c = g->last[op == OP_GET][h];
+	c->f[F_JOIN] = ALONE;
+	return c->op == op && chance(g, 30);
+}
+
+static void gen_single(struct gen *g, struct call *c)
 {
 	int h = rnd(g, chance(g, 90) ? 3 : MODEL_HANDLES);
 	int r = rnd(g, 100);
@@ -598,13 +614,12 @@ void gen_call(struct gen *g, struct call *c)
 	if (gen_start(g, c))
 		return;
 	if (g->repeats && chance(g, 80)) {
+		g->repeats--;
 		gen_repeat(g, c);
 		return;
 	}
 	if (g->n_pending && chance(g, 60)) {
-		*c = g->pending[0];
-		memmove(&g->pending[0], &g->pending[1],
-			--g->n_pending * sizeof(*c));
+		gen_pending(g, c);
 		return;
 	}
 	if (r < 3 || (!g->open[h] && chance(g, 60))) {
@@ -618,12 +633,49 @@ void gen_call(struct gen *g, struct call *c)
 	} else if (r < 40) {
 		if (g->stage != 'a' && !g->n_pending && chance(g, 40))
 			gen_burst(g, h);
-		gen_put(g, c, h);
-	} else {
+		if (!gen_last(g, c, OP_PUT, h))
+			gen_put(g, c, h);
+	} else if (!gen_last(g, c, OP_GET, h)) {
 		gen_get(g, c, h);
 	}
 	if ((c->op == OP_PUT || c->op == OP_GET) && chance(g, 15)) {
 		g->like = *c;
 		g->repeats = 1 + rnd(g, 7);
+	}
+}
+
+/* One more item of the vector that @g->like is in. */
+static void gen_item(struct gen *g, struct call *c)
+{
+	int h = g->like.f[F_HANDLE];
+
+	if (g->like.op == OP_PUT && g->n_pending &&
+	    g->pending[0].f[F_HANDLE] == h) {
+		gen_pending(g, c);
+	} else if (chance(g, g->unlike)) {
+		(g->like.op == OP_PUT ? gen_put : gen_get)(g, c, h);
+		if (c->op == g->like.op && chance(g, 50))
+			g->like = *c;
+	} else {
+		gen_repeat(g, c);
+	}
+	c->f[F_JOIN] = chance(g, 80) ? SHARING : JOINED;
+}
+
+void gen_call(struct gen *g, struct call *c)
+{
+	if (g->joining) {
+		g->joining--;
+		gen_item(g, c);
+	} else {
+		gen_single(g, c);
+	}
+	if (c->op != OP_PUT && c->op != OP_GET)
+		return;
+	g->last[c->op == OP_GET][c->f[F_HANDLE]] = *c;
+	if (!c->f[F_JOIN] && chance(g, 12)) {
+		g->like = *c;
+		g->joining = chance(g, 3) ? CALL_VECTOR - 1 : 1 + rnd(g, 6);
+		g->unlike = PICK(g, 0, 0, 25, 100);
 	}
 }

@@ -1,0 +1,92 @@
+/* SPDX-License-Identifier: GPL-2.0 OR MIT */
+/*
+ * What the files share that make calls on both sides.
+ */
+#ifndef SELFTESTS_MODEL_EXEC_H
+#define SELFTESTS_MODEL_EXEC_H
+
+#include "../mqi.h"
+#include "call.h"
+
+#define QUEUE		"KM.MODEL"
+#define CAP		1536
+#define MAX_IDS		4096
+
+struct ids {
+	MQBYTE id[MAX_IDS][24];
+	int n;
+};
+
+struct exec {
+	struct model m;
+	MQHCONN hc[MODEL_CONNS];
+	MQHOBJ ho[MODEL_HANDLES];
+	struct ids msgs, groups, tokens;
+	int puts;
+	char *diff;
+	bool ready;
+};
+
+/* What a call works on; one for each side. */
+struct side {
+	MQMD md;
+	MQGMO gmo;
+	MQPMO pmo;
+	MQLONG len, data_len;
+	struct rc r;
+	unsigned char buf[CAP];
+};
+
+extern struct exec x;
+extern struct side kernel, model;
+extern long exec_in_vectors;
+
+static inline MQMD *md_of(const struct call *c, struct side *s)
+{
+	return c->f[F_BROKEN] == NO_MD ? NULL : &s->md;
+}
+
+static inline void *options_of(const struct call *c, struct side *s)
+{
+	if (c->f[F_BROKEN] == NO_OPTIONS)
+		return NULL;
+	return c->op == OP_GET ? (void *)&s->gmo : &s->pmo;
+}
+
+static inline void *buffer_of(const struct call *c, struct side *s)
+{
+	return c->f[F_BROKEN] == NO_BUFFER ? NULL : s->buf;
+}
+
+static inline MQLONG *length_of(const struct call *c, struct side *s)
+{
+	return c->f[F_BROKEN] == NO_LENGTH ? NULL : &s->data_len;
+}
+
+static inline int conn_of(const struct call *c)
+{
+	return c->op == OP_PUT1 ? c->f[F_CONN] : x.m.h[c->f[F_HANDLE]].conn;
+}
+
+/* compare.c */
+__attribute__((format(printf, 1, 2)))
+void differ(const char *text, ...);
+void pick_id(const struct ids *ids, const char *word, int which, MQBYTE *id);
+void pick_token(int which, MQBYTE *token);
+void compare_rc(void);
+void compare_md(void);
+void compare_options(const struct call *c);
+void compare_data(void);
+void compare_depth(void);
+
+/* exec.c */
+void prepare_put(const struct call *c);
+void prepare_get(const struct call *c);
+void follow_put(const struct call *c);
+void follow_get(const struct call *c);
+
+/* vector.c */
+int vector_length(const struct call *c, int left);
+bool exec_vector(const struct call *c, int n);
+
+#endif

@@ -9,8 +9,8 @@
 
 #include <stdlib.h>
 
+#include "async_put.h"
 #include "device.h"
-#include "held.h"
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static pthread_once_t once = PTHREAD_ONCE_INIT;
@@ -100,7 +100,7 @@ static void conn_reset(struct kmq_conn *c)
 	c->objects = &kmq_table_empty;
 	c->ctx_id = 0;
 	c->put1_clock = 0;
-	c->held = NULL;
+	c->async_put = NULL;
 	c->holds = false;
 	c->lost = false;
 	c->shown = false;
@@ -182,7 +182,7 @@ bool kmq_conn_reenter(struct kmq_conn *c, MQHCONN hconn)
 		return false;
 	if (c->sharing == KMQ_SHARE_NONE) {
 		c->busy = KMQ_IN_CALL;
-		kmq_held_flush(c);
+		kmq_async_put_flush(c);
 		return true;
 	}
 	pthread_mutex_lock(&c->lock);
@@ -253,6 +253,6 @@ struct kmq_conn *kmq_conn_enter_other(struct kmq_conn *c, MQHCONN hconn,
 		return NULL;
 	}
 	c->busy = KMQ_IN_CALL;
-	kmq_held_flush(c);
+	kmq_async_put_flush(c);
 	return c;
 }

@@ -25,7 +25,7 @@ enum kmq_sharing {
 enum kmq_busy {
 	KMQ_IDLE,
 	KMQ_IN_CALL,	/* a call is running */
-	KMQ_HOLDING,	/* none is; puts are held, see held.h */
+	KMQ_HOLDING,	/* none is; puts are held, see async_put.h */
 };
 
 /**
@@ -69,7 +69,7 @@ struct kmq_put1_file {
  * @dated: time that its date shows, 0: none
  * @clock: PutDate and PutTime of recent puts and gets
  * @stat: counters for MQSTAT
- * @held: puts that are held, NULL until there are any
+ * @async_put: puts that are held, NULL until there are any
  * @holds: there are some
  * @lost: one that had been held failed in this unit of work
  * @shown: the program has asked for a descriptor
@@ -102,7 +102,7 @@ struct kmq_conn {
 	uint64_t dated;
 	struct kmq_clock clock;
 	struct kmq_stat stat;
-	struct kmq_held *held;
+	struct kmq_async_put *async_put;
 	bool holds;
 	bool lost;
 	bool shown;

@@ -6,9 +6,9 @@
 #include <fcntl.h>
 #include <stdlib.h>
 
+#include "async_put.h"
 #include "control.h"
 #include "device.h"
-#include "held.h"
 #include "name.h"
 #include "object.h"
 #include "put1.h"
@@ -255,7 +255,7 @@ void kmq_conn_end(struct kmq_conn *c, PMQLONG comp_code, PMQLONG reason)
 	kmq_objects_close(c);
 	kmq_put1_close(c);
 	kmq_conn_commit(c, comp_code, reason);
-	kmq_held_free(c);
+	kmq_async_put_free(c);
 	kmq_dev_close(c->fd);
 	kmq_conn_remove(c);
 }

@@ -12,7 +12,7 @@
  *
  * Messages are taken one at a time, as none of higher priority could overtake one
  * that was fetched ahead of its turn, and nobody else could get it when
- * consumption stops. Most of the time this needs no call, see ahead.h.
+ * consumption stops. Most of the time this needs no call, see read_ahead.h.
  */
 #include "consumer.h"
 
@@ -21,11 +21,11 @@
 #include <sys/epoll.h>
 #include <time.h>
 
-#include "ahead.h"
 #include "control.h"
 #include "device.h"
 #include "get.h"
 #include "name.h"
+#include "read_ahead.h"
 
 #define BROWSE		(MQGMO_BROWSE_FIRST | MQGMO_BROWSE_NEXT)
 /* A-CB-6: what needs a cursor or a second call. */
@@ -233,8 +233,8 @@ struct kmq_consumer *kmq_consumer_new(struct kmq_control *ctl,
 		return NULL;
 	consumer->object = object;
 	object->consumer = consumer;
-	if (!object->ahead)
-		object->ahead = kmq_ahead_new();
+	if (!object->read_ahead)
+		object->read_ahead = kmq_read_ahead_new();
 	kmq_consumer_watch(conn, consumer);
 	list_in(ctl, consumer, false);
 	return consumer;
@@ -340,16 +340,16 @@ static void start_md(MQMD *md, const MQMD *registered)
 static MQLONG run(struct kmq_object *object, struct kmq_get_call *k,
 		  PMQLONG reason)
 {
-	struct kmq_ahead *ahead = object->ahead;
+	struct kmq_read_ahead *ahead = object->read_ahead;
 	MQLONG comp_code;
 
-	if (likely(ahead && kmq_ahead_get(ahead, object, k))) {
+	if (likely(ahead && kmq_read_ahead_get(ahead, object, k))) {
 		*reason = MQRC_NONE;
 		return MQCC_OK;
 	}
 	comp_code = kmq_get_run(k, object, reason);
 	if (ahead)
-		kmq_ahead_made(ahead, k, comp_code);
+		kmq_read_ahead_made(ahead, k, comp_code);
 	return comp_code;
 }
 

@@ -13,10 +13,10 @@
  */
 #include "get.h"
 
-#include "ahead.h"
 #include "convert.h"
 #include "device.h"
 #include "mde.h"
+#include "read_ahead.h"
 
 KMQ_SECOND_NAME(MQGET);
 
@@ -278,12 +278,12 @@ static __attribute__((noinline)) MQLONG run_ahead(struct kmq_get_call *call,
 {
 	MQLONG comp_code;
 
-	if (kmq_ahead_get(object->ahead, object, call)) {
+	if (kmq_read_ahead_get(object->read_ahead, object, call)) {
 		*reason = MQRC_NONE;
 		return MQCC_OK;
 	}
 	comp_code = run(call, object, reason);
-	kmq_ahead_made(object->ahead, call, comp_code);
+	kmq_read_ahead_made(object->read_ahead, call, comp_code);
 	return comp_code;
 }
 

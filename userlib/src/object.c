@@ -13,14 +13,14 @@
 #include <fcntl.h>
 #include <stdlib.h>
 
-#include "ahead.h"
 #include "alternate.h"
+#include "async_put.h"
 #include "control.h"
 #include "device.h"
 #include "distlist.h"
-#include "held.h"
 #include "name.h"
 #include "od.h"
+#include "read_ahead.h"
 
 KMQ_SECOND_NAME(MQOPEN);
 KMQ_SECOND_NAME(MQCLOSE);
@@ -130,8 +130,8 @@ static void queue_opened(struct kmq_object *o, const struct kmq_conn *c,
 	o->def_put_response = k->out_def_put_response;
 	o->property_control = k->out_property_control;
 	if (k->out_flags & KMQ_OPEN_OUT_READ_AHEAD) {
-		o->ahead = kmq_ahead_new();
-		o->reads_ahead = o->ahead;
+		o->read_ahead = kmq_read_ahead_new();
+		o->reads_ahead = o->read_ahead;
 	}
 	kmq_object_set_origin(o, &c->origin, c->ctx_id);
 
@@ -278,7 +278,7 @@ static void object_free(struct kmq_object *o)
 	else if (o->fd >= 0)
 		kmq_dev_close(o->fd);
 	if (o->type == MQOT_Q)
-		kmq_ahead_free(o->ahead);
+		kmq_read_ahead_free(o->read_ahead);
 	free(o);
 }
 
@@ -407,7 +407,7 @@ static MQLONG close_object(struct kmq_conn *c, MQHOBJ *hobj, MQLONG options,
 		comp_code = kmq_object_close(o, options, reason);
 	if (comp_code != MQCC_FAILED) {
 		kmq_table_remove(c->objects, &o->item);
-		kmq_held_forget(c, o);
+		kmq_async_put_forget(c, o);
 		object_free(o);
 		*hobj = MQHO_UNUSABLE_HOBJ;
 	}

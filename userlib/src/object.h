@@ -7,7 +7,7 @@
 
 #include "conn.h"
 
-struct kmq_ahead;
+struct kmq_read_ahead;
 
 /* Of a handle on a distribution list, a struct kmq_distlist. */
 #define KMQ_OT_LIST	(-1)
@@ -24,7 +24,7 @@ struct kmq_ahead;
  * @property_control: MQPROP_* of the definition named
  * @ctx_id: number of the context in @origin
  * @consumer: what gets its messages, or NULL
- * @ahead: window for what gets its messages, NULL if none ever did
+ * @read_ahead: window for what gets its messages, NULL if none ever did
  * @reads_ahead: MQGET uses it, too (G-OPN-4)
  * @opened: the queue whose node was opened; of a model, the one made
  * @resolved_q: queue behind the name; with @resolved_qmgr as an MQPMO
@@ -45,7 +45,7 @@ struct kmq_object {
 	MQLONG property_control;
 	uint64_t ctx_id;
 	struct kmq_consumer *consumer;
-	struct kmq_ahead *ahead;
+	struct kmq_read_ahead *read_ahead;
 	bool reads_ahead;
 	char opened[KMQ_NAME_LEN];
 	char resolved_q[KMQ_NAME_LEN];

@@ -11,8 +11,8 @@
  */
 #include "put.h"
 
+#include "async_put.h"
 #include "device.h"
-#include "held.h"
 #include "mde.h"
 #include "put_list.h"
 
@@ -384,17 +384,17 @@ KMQ_INLINE MQLONG put_to(struct kmq_conn *c, struct kmq_object *o, MQMD *md,
 	prepare(&call, c, md, pmo, length, buffer);
 	call.put.flags |= o->put_flags;
 	async = kmq_stat_wanted(call.put.options, o->def_put_response);
-	if (unlikely(async) && kmq_held_take(c, o, &call)) {
+	if (unlikely(async) && kmq_async_put_hold(c, o, &call)) {
 		*reason = MQRC_NONE;
 		return MQCC_OK;
 	}
 	if (unlikely(c->holds))
-		kmq_held_flush(c);
+		kmq_async_put_flush(c);
 	comp_code = run(&call, o->fd, KMQ_IOC_PUT, reason);
 	if (likely(comp_code != MQCC_FAILED))
 		finish(&call, c, o->remote, o->resolved_q);
 	if (unlikely(async))
-		kmq_held_made(c, o, &call, comp_code, *reason);
+		kmq_async_put_made(c, o, &call, comp_code, *reason);
 	return comp_code;
 }
 
@@ -402,7 +402,7 @@ KMQ_SLOW MQLONG put_to_other(struct kmq_conn *c, MQHOBJ hobj, MQMD *md,
 			     MQPMO *pmo, MQLONG length, const void *buffer,
 			     PMQLONG reason)
 {
-	kmq_held_flush(c);
+	kmq_async_put_flush(c);
 	return kmq_put_list(c, hobj, md, pmo, length, buffer, reason);
 }
 

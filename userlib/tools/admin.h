@@ -97,7 +97,7 @@ int admin_clear(const struct admin *admin, const char *name);
 
 /*
  * Who uses the queue manager; who may not administer gets to know what is his
- * own. In admin_census.c.
+ * own. In admin_display.c.
  */
 struct admin_handles {
 	struct kmq_handle_info *info;

@@ -13,35 +13,35 @@
  * as long as they are used up, and a queue that mostly has one message is not
  * looked at in advance.
  */
-#ifndef KMQ_AHEAD_H
-#define KMQ_AHEAD_H
+#ifndef KMQ_READ_AHEAD_H
+#define KMQ_READ_AHEAD_H
 
 #include "get.h"
 
-#define KMQ_AHEAD_MAX	32
+#define KMQ_READ_AHEAD_MAX	32
 
 /**
- * struct kmq_ahead_entry - a message of a window
+ * struct kmq_read_ahead_entry - a message of a window
  * @get: what the kernel answers to the get of it
  * @ext: parts of the descriptor that are not at their defaults
  */
-struct kmq_ahead_entry {
+struct kmq_read_ahead_entry {
 	struct kmq_get get;
 	struct kmq_md_ext ext;
 };
 
 /**
- * struct kmq_ahead_room - where windows are shown
+ * struct kmq_read_ahead_room - where windows are shown
  * @entries: messages
  * @data: their data
  */
-struct kmq_ahead_room {
-	struct kmq_ahead_entry entries[KMQ_AHEAD_MAX];
+struct kmq_read_ahead_room {
+	struct kmq_read_ahead_entry entries[KMQ_READ_AHEAD_MAX];
 	char data[];
 };
 
 /**
- * struct kmq_ahead - the window of a queue handle
+ * struct kmq_read_ahead - the window of a queue handle
  * @word: shared with the kernel, NULL until there has been a window
  * @room: likewise
  * @expected: what the word has to be for the next message to be claimed
@@ -59,9 +59,9 @@ struct kmq_ahead_room {
  * @sent_id: number of the context that a message has which comes without one
  * @sent: that context
  */
-struct kmq_ahead {
+struct kmq_read_ahead {
 	uint64_t *word;
-	struct kmq_ahead_room *room;
+	struct kmq_read_ahead_room *room;
 	uint64_t expected;
 	uint32_t at;
 	uint32_t count;
@@ -79,22 +79,22 @@ struct kmq_ahead {
 };
 
 /* Of a handle; NULL if there is no memory for it: it has no windows then. */
-struct kmq_ahead *kmq_ahead_new(void);
-void kmq_ahead_free(struct kmq_ahead *ahead);
+struct kmq_read_ahead *kmq_read_ahead_new(void);
+void kmq_read_ahead_free(struct kmq_read_ahead *ahead);
 
 /**
- * kmq_ahead_get() - claim the next message, if it is shown
+ * kmq_read_ahead_get() - claim the next message, if it is shown
  * @ahead: that of the object
  * @object: queue handle
  * @call: the get, prepared
  *
  * Return: true if the get has been made, with MQCC_OK; else nothing has happened.
  */
-bool kmq_ahead_get(struct kmq_ahead *ahead, struct kmq_object *object,
-		   struct kmq_get_call *call);
+bool kmq_read_ahead_get(struct kmq_read_ahead *ahead, struct kmq_object *object,
+			struct kmq_get_call *call);
 
 /* The kernel has made the get. */
-void kmq_ahead_made(struct kmq_ahead *ahead, const struct kmq_get_call *call,
-		    MQLONG comp_code);
+void kmq_read_ahead_made(struct kmq_read_ahead *ahead, const struct kmq_get_call *call,
+			 MQLONG comp_code);
 
 #endif

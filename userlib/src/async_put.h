@@ -2,16 +2,16 @@
 /*
  * Puts that the library holds back, to make several of them in one call.
  */
-#ifndef KMQ_HELD_H
-#define KMQ_HELD_H
+#ifndef KMQ_ASYNC_PUT_H
+#define KMQ_ASYNC_PUT_H
 
 #include "put.h"
 
 /* What is held of one connection, at most. */
-#define KMQ_HELD_MAX	32
-#define KMQ_HELD_BYTES	32768
+#define KMQ_ASYNC_PUT_MAX	32
+#define KMQ_ASYNC_PUT_BYTES	32768
 /* Copying a longer message costs what the call would. */
-#define KMQ_HELD_LONGEST	4096
+#define KMQ_ASYNC_PUT_LONGEST	4096
 
 /**
  * DOC: Which puts are held, and how long
@@ -34,7 +34,7 @@
  *
  * Every other call on the connection makes them first, in their order; nothing
  * on the connection can tell when it was, but for a PutTime that may be later
- * than the MQMD of the put says. They are also made when there are KMQ_HELD_MAX
+ * than the MQMD of the put says. They are also made when there are KMQ_ASYNC_PUT_MAX
  * of them. One that fails is counted for MQSTAT, and MQCMIT backs
  * the unit out (A-STAT-4): what was told to be well is committed together or
  * not at all.
@@ -45,7 +45,7 @@
  */
 
 /**
- * struct kmq_held - puts of one connection
+ * struct kmq_async_put - puts of one connection
  * @object: the queue they go to
  * @count: how many are held
  * @bytes: of their data
@@ -63,7 +63,7 @@
  * @puts: what is held
  * @data: its data
  */
-struct kmq_held {
+struct kmq_async_put {
 	struct kmq_object *object;
 	uint32_t count;
 	uint32_t bytes;
@@ -78,12 +78,12 @@ struct kmq_held {
 	struct kmq_md stored;
 	uint64_t next_id;
 	uint32_t ids;
-	struct kmq_put puts[KMQ_HELD_MAX];
-	char data[KMQ_HELD_BYTES];
+	struct kmq_put puts[KMQ_ASYNC_PUT_MAX];
+	char data[KMQ_ASYNC_PUT_BYTES];
 };
 
 /**
- * kmq_held_take() - a put whose response may come later
+ * kmq_async_put_hold() - a put whose response may come later
  * @conn: connection
  * @object: queue
  * @call: the put, prepared
@@ -91,21 +91,21 @@ struct kmq_held {
  * Return: true if it is held, and the program's structures have their output;
  * else it is to be made at once, after those that are held.
  */
-bool kmq_held_take(struct kmq_conn *conn, struct kmq_object *object,
-		   struct kmq_put_call *call);
+bool kmq_async_put_hold(struct kmq_conn *conn, struct kmq_object *object,
+			struct kmq_put_call *call);
 
 /* It has been made: count it for MQSTAT, and see what the next may be like. */
-void kmq_held_made(struct kmq_conn *conn, const struct kmq_object *object,
-		   const struct kmq_put_call *call, MQLONG comp_code,
-		   MQLONG reason);
+void kmq_async_put_made(struct kmq_conn *conn, const struct kmq_object *object,
+			const struct kmq_put_call *call, MQLONG comp_code,
+			MQLONG reason);
 
 /* Make the puts that are held; nothing to do if there are none. */
-void kmq_held_flush(struct kmq_conn *conn);
+void kmq_async_put_flush(struct kmq_conn *conn);
 
 /* The handle @object is closed, with none held. */
-void kmq_held_forget(struct kmq_conn *conn, const struct kmq_object *object);
+void kmq_async_put_forget(struct kmq_conn *conn, const struct kmq_object *object);
 
 /* The connection ends. */
-void kmq_held_free(struct kmq_conn *conn);
+void kmq_async_put_free(struct kmq_conn *conn);
 
 #endif

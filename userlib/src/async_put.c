@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 /*
- * See held.h.
+ * See async_put.h.
  */
-#include "held.h"
+#include "async_put.h"
 
 #include <endian.h>
 #include <stdlib.h>
@@ -42,7 +42,7 @@ static bool same_head(const struct kmq_md *a, const struct kmq_md *b)
 	return !kmq_md_differ(a, b, offsetof(struct kmq_md, msg_id));
 }
 
-static bool is_usual(const struct kmq_held *h, const struct kmq_conn *c,
+static bool is_usual(const struct kmq_async_put *h, const struct kmq_conn *c,
 		     const struct kmq_object *o, const struct kmq_put *p)
 {
 	return h->object == o && h->unit == c->unit &&
@@ -51,7 +51,7 @@ static bool is_usual(const struct kmq_held *h, const struct kmq_conn *c,
 }
 
 /* What the next ones have to be like, if this one goes well. */
-static void learn(struct kmq_held *h, const struct kmq_conn *c,
+static void learn(struct kmq_async_put *h, const struct kmq_conn *c,
 		  struct kmq_object *o, const struct kmq_put *p)
 {
 	h->before = h->object == o ? h->alike : 0;
@@ -64,7 +64,7 @@ static void learn(struct kmq_held *h, const struct kmq_conn *c,
 	h->given = p->md;
 }
 
-static bool is_due(const struct kmq_held *h)
+static bool is_due(const struct kmq_async_put *h)
 {
 	return h->alike >= (h->before >= MANY ? FIRST : FEW) &&
 	       h->stored.expiry == MQEI_UNLIMITED;
@@ -75,22 +75,22 @@ static bool is_due(const struct kmq_held *h)
  * others put as much at the same time it still would. If it would not, some
  * puts are made at once before it is asked again.
  */
-static bool look(struct kmq_held *h)
+static bool look(struct kmq_async_put *h)
 {
 	struct kmq_put_room room = {
 		.size = sizeof(room),
-		.ids = h->ids < 2 * KMQ_HELD_MAX ? 8 * KMQ_HELD_MAX : 0,
+		.ids = h->ids < 2 * KMQ_ASYNC_PUT_MAX ? 8 * KMQ_ASYNC_PUT_MAX : 0,
 	};
 
 	if (kmq_ioctl(h->object->fd, KMQ_IOC_PUT_ROOM, &room) ||
 	    room.out_comp_code != MQCC_OK ||
-	    room.out_msgs < 2 * KMQ_HELD_MAX) {
+	    room.out_msgs < 2 * KMQ_ASYNC_PUT_MAX) {
 		h->alike = 0;
 		h->before = 0;
 		return false;
 	}
-	h->longest = room.out_max_length < KMQ_HELD_LONGEST ?
-			     room.out_max_length : KMQ_HELD_LONGEST;
+	h->longest = room.out_max_length < KMQ_ASYNC_PUT_LONGEST ?
+			     room.out_max_length : KMQ_ASYNC_PUT_LONGEST;
 	if (room.ids) {
 		h->next_id = room.out_first_id;
 		h->ids = room.ids;
@@ -100,20 +100,20 @@ static bool look(struct kmq_held *h)
 
 static bool fits(struct kmq_conn *c, const struct kmq_put *p)
 {
-	struct kmq_held *h = c->held;
+	struct kmq_async_put *h = c->async_put;
 
-	if (p->length < 0 || p->length > KMQ_HELD_LONGEST ||
+	if (p->length < 0 || p->length > KMQ_ASYNC_PUT_LONGEST ||
 	    (p->length && !p->data))
 		return false;
-	if ((uint32_t)p->length > KMQ_HELD_BYTES - h->bytes)
-		kmq_held_flush(c);
+	if ((uint32_t)p->length > KMQ_ASYNC_PUT_BYTES - h->bytes)
+		kmq_async_put_flush(c);
 	if (!h->count && !look(h))
 		return false;
 	return (uint32_t)p->length <= h->longest;
 }
 
 /* M-ID-2, M-ID-3 */
-static void new_id(struct kmq_held *h, const struct kmq_conn *c, uint8_t *id)
+static void new_id(struct kmq_async_put *h, const struct kmq_conn *c, uint8_t *id)
 {
 	uint64_t number = htobe64(h->next_id++);
 	const size_t prefix = KMQ_ID_LEN - sizeof(number);
@@ -128,7 +128,7 @@ static void new_id(struct kmq_held *h, const struct kmq_conn *c, uint8_t *id)
  * the kernel they are then the same as those that are held, and it need not
  * check any of them in full.
  */
-static void set_ids(struct kmq_held *h, const struct kmq_conn *c,
+static void set_ids(struct kmq_async_put *h, const struct kmq_conn *c,
 		    struct kmq_put *p)
 {
 	static const uint8_t none[KMQ_ID_LEN];
@@ -152,7 +152,7 @@ static uint64_t put_time(void)
 	return t.tv_sec * 1000000000ULL + t.tv_nsec;
 }
 
-static void hold(struct kmq_held *h, struct kmq_conn *c,
+static void hold(struct kmq_async_put *h, struct kmq_conn *c,
 		 struct kmq_put_call *call)
 {
 	char *data = h->data + h->bytes;
@@ -174,7 +174,7 @@ static void hold(struct kmq_held *h, struct kmq_conn *c,
 }
 
 /* As many as the kernel carries out at one go. Return: how many. */
-static uint32_t make(struct kmq_held *h, struct kmq_put *puts, uint32_t count)
+static uint32_t make(struct kmq_async_put *h, struct kmq_put *puts, uint32_t count)
 {
 	struct kmq_vec vec = {
 		.size = sizeof(vec),
@@ -208,9 +208,9 @@ static void made(struct kmq_conn *c, const struct kmq_object *o,
 }
 
 /* One that fails does not keep those behind it from being tried. */
-void kmq_held_flush(struct kmq_conn *c)
+void kmq_async_put_flush(struct kmq_conn *c)
 {
-	struct kmq_held *h = c->held;
+	struct kmq_async_put *h = c->async_put;
 	uint32_t at, done;
 
 	if (!c->holds)
@@ -227,31 +227,31 @@ void kmq_held_flush(struct kmq_conn *c)
 	h->bytes = 0;
 }
 
-static struct kmq_held *held_of(struct kmq_conn *c)
+static struct kmq_async_put *async_put_of(struct kmq_conn *c)
 {
-	if (!c->held) {
-		c->held = malloc(sizeof(*c->held));
-		if (c->held)
-			memset(c->held, 0, offsetof(struct kmq_held, puts));
+	if (!c->async_put) {
+		c->async_put = malloc(sizeof(*c->async_put));
+		if (c->async_put)
+			memset(c->async_put, 0, offsetof(struct kmq_async_put, puts));
 	}
-	return c->held;
+	return c->async_put;
 }
 
-bool kmq_held_take(struct kmq_conn *c, struct kmq_object *o,
-		   struct kmq_put_call *call)
+bool kmq_async_put_hold(struct kmq_conn *c, struct kmq_object *o,
+			struct kmq_put_call *call)
 {
-	struct kmq_held *h;
+	struct kmq_async_put *h;
 
 	if (!is_plain(c, o, call)) {
-		kmq_held_flush(c);
-		kmq_held_forget(c, o);
+		kmq_async_put_flush(c);
+		kmq_async_put_forget(c, o);
 		return false;
 	}
-	h = held_of(c);
+	h = async_put_of(c);
 	if (!h)
 		return false;
 	if (!is_usual(h, c, o, &call->put)) {
-		kmq_held_flush(c);
+		kmq_async_put_flush(c);
 		learn(h, c, o, &call->put);
 		set_ids(h, c, &call->put);
 		return false;
@@ -261,16 +261,16 @@ bool kmq_held_take(struct kmq_conn *c, struct kmq_object *o,
 		return false;
 	}
 	hold(h, c, call);
-	if (h->count == KMQ_HELD_MAX)
-		kmq_held_flush(c);
+	if (h->count == KMQ_ASYNC_PUT_MAX)
+		kmq_async_put_flush(c);
 	return true;
 }
 
-void kmq_held_made(struct kmq_conn *c, const struct kmq_object *o,
-		   const struct kmq_put_call *call, MQLONG comp_code,
-		   MQLONG reason)
+void kmq_async_put_made(struct kmq_conn *c, const struct kmq_object *o,
+			const struct kmq_put_call *call, MQLONG comp_code,
+			MQLONG reason)
 {
-	struct kmq_held *h = c->held;
+	struct kmq_async_put *h = c->async_put;
 
 	count(c, o, comp_code, reason);
 	if (!h || h->object != o)
@@ -281,15 +281,15 @@ void kmq_held_made(struct kmq_conn *c, const struct kmq_object *o,
 		h->stored = call->put.md;
 }
 
-void kmq_held_forget(struct kmq_conn *c, const struct kmq_object *o)
+void kmq_async_put_forget(struct kmq_conn *c, const struct kmq_object *o)
 {
-	if (c->held && c->held->object == o)
-		c->held->object = NULL;
+	if (c->async_put && c->async_put->object == o)
+		c->async_put->object = NULL;
 }
 
-void kmq_held_free(struct kmq_conn *c)
+void kmq_async_put_free(struct kmq_conn *c)
 {
-	free(c->held);
-	c->held = NULL;
+	free(c->async_put);
+	c->async_put = NULL;
 	c->holds = false;
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: MIT
 /*
- * See ahead.h.
+ * See read_ahead.h.
  */
-#include "ahead.h"
+#include "read_ahead.h"
 
 #include <stdlib.h>
 #include <sys/mman.h>
@@ -20,9 +20,9 @@
 			 MQGMO_FAIL_IF_QUIESCING | MQGMO_CONVERT)
 #define MATCH		(MQMO_MATCH_MSG_ID | MQMO_MATCH_CORREL_ID)
 
-struct kmq_ahead *kmq_ahead_new(void)
+struct kmq_read_ahead *kmq_read_ahead_new(void)
 {
-	struct kmq_ahead *a = calloc(1, sizeof(*a));
+	struct kmq_read_ahead *a = calloc(1, sizeof(*a));
 
 	if (a) {
 		a->want = 2;
@@ -31,7 +31,7 @@ struct kmq_ahead *kmq_ahead_new(void)
 	return a;
 }
 
-void kmq_ahead_free(struct kmq_ahead *a)
+void kmq_read_ahead_free(struct kmq_read_ahead *a)
 {
 	if (!a)
 		return;
@@ -42,10 +42,10 @@ void kmq_ahead_free(struct kmq_ahead *a)
 }
 
 /* Everything it needs, when it is first needed. */
-KMQ_SLOW bool set_up(struct kmq_ahead *a, int fd)
+KMQ_SLOW bool set_up(struct kmq_read_ahead *a, int fd)
 {
 	if (!a->room)
-		a->room = malloc(sizeof(*a->room) + KMQ_AHEAD_MAX * SLOT);
+		a->room = malloc(sizeof(*a->room) + KMQ_READ_AHEAD_MAX * SLOT);
 	if (a->room && !a->word)
 		a->word = kmq_dev_window(fd);
 	a->never = !a->room || !a->word;
@@ -68,7 +68,7 @@ static bool takes_any(const struct kmq_get *g)
 		is_null(g->md.correl_id));
 }
 
-static bool same_kind(const struct kmq_ahead *a, const struct kmq_get *g)
+static bool same_kind(const struct kmq_read_ahead *a, const struct kmq_get *g)
 {
 	return a->options == (g->options & ~MQGMO_WAIT) &&
 	       a->match_options == g->match_options &&
@@ -77,7 +77,7 @@ static bool same_kind(const struct kmq_ahead *a, const struct kmq_get *g)
 }
 
 /* Nothing in it that the kernel would find fault with, now or this time. */
-static bool is_alike(const struct kmq_ahead *a, const struct kmq_get_call *call)
+static bool is_alike(const struct kmq_read_ahead *a, const struct kmq_get_call *call)
 {
 	const struct kmq_get *g = &call->get;
 
@@ -89,9 +89,9 @@ static bool is_alike(const struct kmq_ahead *a, const struct kmq_get_call *call)
 }
 
 /* The first entry, for which the others are written, too. */
-static void ask(struct kmq_ahead *a, struct kmq_object *o)
+static void ask(struct kmq_read_ahead *a, struct kmq_object *o)
 {
-	struct kmq_ahead_entry *first = a->room->entries;
+	struct kmq_read_ahead_entry *first = a->room->entries;
 
 	first->get = (struct kmq_get){
 		.size = sizeof(first->get),
@@ -109,7 +109,7 @@ static void ask(struct kmq_ahead *a, struct kmq_object *o)
 }
 
 /* What the number of messages says about the next window. */
-static void learn(struct kmq_ahead *a)
+static void learn(struct kmq_read_ahead *a)
 {
 	if (a->count > 1)
 		a->patience = 1;
@@ -118,18 +118,18 @@ static void learn(struct kmq_ahead *a)
 	/* The queue is at its end then: look whether there is more first. */
 	if (a->count < a->asked)
 		a->alike = 0;
-	if (a->count == a->asked && a->want < KMQ_AHEAD_MAX)
+	if (a->count == a->asked && a->want < KMQ_READ_AHEAD_MAX)
 		a->want *= 2;
 	else if (a->count < a->asked)
 		a->want = a->count > 2 ? a->count : 2;
 }
 
-static bool look(struct kmq_ahead *a, struct kmq_object *o)
+static bool look(struct kmq_read_ahead *a, struct kmq_object *o)
 {
 	struct kmq_vec vec = {
 		.size = sizeof(vec),
 		.flags = KMQ_VEC_AHEAD,
-		.stride = sizeof(struct kmq_ahead_entry),
+		.stride = sizeof(struct kmq_read_ahead_entry),
 		.count = a->want,
 	};
 
@@ -146,7 +146,7 @@ static bool look(struct kmq_ahead *a, struct kmq_object *o)
 }
 
 /* The window has ended: what others do to the queue matters. */
-static void lost(struct kmq_ahead *a)
+static void lost(struct kmq_read_ahead *a)
 {
 	a->at = 0;
 	a->count = 0;
@@ -154,7 +154,7 @@ static void lost(struct kmq_ahead *a)
 	a->alike = 0;
 }
 
-static bool claim(struct kmq_ahead *a)
+static bool claim(struct kmq_read_ahead *a)
 {
 	uint64_t expected = a->expected;
 
@@ -171,10 +171,10 @@ static bool claim(struct kmq_ahead *a)
 }
 
 /* What the kernel would have written for the get. */
-static void deliver(struct kmq_ahead *a, struct kmq_object *o,
+static void deliver(struct kmq_read_ahead *a, struct kmq_object *o,
 		    struct kmq_get_call *call, uint32_t i)
 {
-	const struct kmq_ahead_entry *e = &a->room->entries[i];
+	const struct kmq_read_ahead_entry *e = &a->room->entries[i];
 	const size_t from = offsetof(struct kmq_get, token);
 	struct kmq_get *g = &call->get;
 
@@ -191,8 +191,8 @@ static void deliver(struct kmq_ahead *a, struct kmq_object *o,
 		kmq_object_set_origin(o, &a->sent, a->sent_id);
 }
 
-bool kmq_ahead_get(struct kmq_ahead *a, struct kmq_object *o,
-		   struct kmq_get_call *call)
+bool kmq_read_ahead_get(struct kmq_read_ahead *a, struct kmq_object *o,
+			struct kmq_get_call *call)
 {
 	uint32_t i;
 
@@ -209,8 +209,8 @@ bool kmq_ahead_get(struct kmq_ahead *a, struct kmq_object *o,
 	return true;
 }
 
-void kmq_ahead_made(struct kmq_ahead *a, const struct kmq_get_call *call,
-		    MQLONG comp_code)
+void kmq_read_ahead_made(struct kmq_read_ahead *a, const struct kmq_get_call *call,
+			 MQLONG comp_code)
 {
 	const struct kmq_get *g = &call->get;
 

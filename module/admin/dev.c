@@ -421,6 +421,20 @@ bool kmq_dev_may_open(const struct kmq_queue *queue, const struct cred *user)
 	return may;
 }
 
+/* A new mount of devtmpfs would make it writable again, for everybody. */
+static bool kmq_dev_is_read_only(void)
+{
+	struct path dev;
+	bool is;
+
+	if (kern_path("/dev", LOOKUP_FOLLOW, &dev))
+		return false;
+	is = sb_rdonly(dev.mnt->mnt_sb) &&
+	     !strcmp(dev.mnt->mnt_sb->s_type->name, "devtmpfs");
+	path_put(&dev);
+	return is;
+}
+
 static int kmq_dev_mount(void)
 {
 	struct file_system_type *type = get_fs_type("devtmpfs");
@@ -441,7 +455,7 @@ int kmq_dev_init(const struct file_operations *fops)
 {
 	int minor, err;
 
-	err = kmq_dev_mount();
+	err = kmq_dev_is_read_only() ? -EROFS : kmq_dev_mount();
 	if (err)
 		return err;
 	err = class_register(&kmq_class);

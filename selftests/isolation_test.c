@@ -1,0 +1,282 @@
+// SPDX-License-Identifier: GPL-2.0 OR MIT
+/*
+ * What one does is not at the expense of others: a busy queue holds nobody up
+ * elsewhere, memory is charged to who asks for it, the module leaves /dev as it is.
+ */
+#include <errno.h>
+#include <fcntl.h>
+#include <grp.h>
+#include <sched.h>
+#include <stdatomic.h>
+#include <sys/mman.h>
+#include <sys/mount.h>
+#include <sys/resource.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+#include <unistd.h>
+#include "q_fixture.h"
+
+#define CONNECT_HERE	"/dev/kmq/" QM "/qmgr"
+#define CGROUP		"/sys/fs/cgroup/kmq-test"
+#define OTHER		"KT.OTHER"
+#define MODEL		"KT.MODEL"
+#define JOE		7001
+#define ANN		7003
+#define SEGMENTS	2400
+#define QUEUES		400
+
+/**
+ * struct shared - what the processes of a case tell each other
+ * @ready: how many of those who look on have opened their queues
+ * @over: the work on the busy queue is done
+ * @asking: a call on the busy queue is under way
+ * @met: inquiries of the other queue that were made meanwhile
+ * @slept: how often these had to sleep
+ * @charged: bytes
+ */
+static struct shared {
+	atomic_int ready, over, asking;
+	long met, slept, charged;
+} *shared;
+
+static void must(bool ok)
+{
+	if (ok)
+		return;
+	shared->over = 1;
+	_exit(1);
+}
+
+/* Run @fn as @uid, on the first processor, perhaps as a real-time process. */
+static pid_t start(void (*fn)(void), uid_t uid, bool real_time)
+{
+	struct sched_param param = { .sched_priority = 1 };
+	pid_t child = fork();
+	cpu_set_t cpus;
+
+	if (child)
+		return child;
+	CPU_ZERO(&cpus);
+	CPU_SET(0, &cpus);
+	must(!sched_setaffinity(0, sizeof(cpus), &cpus));
+	must(!real_time || !sched_setscheduler(0, SCHED_FIFO, &param));
+	must(!setgroups(0, NULL) && !setgid(uid) && !setuid(uid));
+	fn();
+	_exit(0);
+}
+
+static int end_of(pid_t child)
+{
+	int how = -1;
+
+	waitpid(child, &how, 0);
+	return how;
+}
+
+FIXTURE(users) {
+	struct stat connect;
+};
+
+FIXTURE_SETUP(users)
+{
+	ASSERT_LE(0, admin_fd());
+	ASSERT_EQ(0, stat(CONNECT_HERE, &self->connect));
+	chmod(CONNECT_HERE, 0666);
+	shared = mmap(NULL, sizeof(*shared), PROT_READ | PROT_WRITE,
+		      MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	ASSERT_NE(MAP_FAILED, shared);
+}
+
+FIXTURE_TEARDOWN(users)
+{
+	chmod(CONNECT_HERE, self->connect.st_mode & 0777);
+	clean_up();
+}
+
+static void put_segment(struct mqh *h, const char *name, int offset, char flag)
+{
+	char msg[64];
+
+	snprintf(msg, sizeof(msg), "%s(Y,1,%d,%c) len=1", name, offset, flag);
+	must(put(h, msg)[0] != 'F');
+}
+
+/* Many beginnings of one chain, whose end comes and goes (G-CPL-11). */
+static void keep_busy(void)
+{
+	struct mqh *h = opn(conn(), Q, "bio");
+	int i;
+
+	for (i = 0; i < 2 * SEGMENTS; i++)
+		put_segment(h, "A", i % 2 ? i / 2 : 0, 'S');
+	while (shared->ready < 2 && !shared->over)
+		nap(1);
+	for (i = 0; i < 20; i++) {
+		must(!strcmp("F2033", get(h, "BF CM")));
+		put_segment(h, "Z", SEGMENTS, 'E');
+		get(h, "BF CM AT buf=0");
+		must(h->dlen == SEGMENTS + 1);
+		must(get(h, "m=Z")[0] != 'F');
+	}
+	shared->over = 1;
+}
+
+/* STATUS, MQINQ or MQSET, in turn. */
+static void ask(struct mqh *h, const char *q, int turn)
+{
+	MQLONG selector = MQIA_INHIBIT_PUT, value = MQQA_PUT_ALLOWED;
+
+	if (turn % 3 == 0)
+		status(q);
+	else
+		(turn % 3 == 1 ? MQINQ : MQSET)(h->hc, h->ho, 1, &selector, 1,
+						&value, 0, NULL, &h->cc, &h->rc);
+	must(!h->rc);
+}
+
+static void ask_busy(void)
+{
+	struct mqh *h = opn(conn(), Q, "qs");
+	int turn;
+
+	shared->ready++;
+	for (turn = 0; !shared->over; turn++) {
+		shared->asking = 1;
+		ask(h, Q, turn);
+		shared->asking = 0;
+		nap(2);
+	}
+}
+
+static long sleeps(void)
+{
+	struct rusage usage;
+
+	getrusage(RUSAGE_THREAD, &usage);
+	return usage.ru_nvcsw;
+}
+
+/* It cannot preempt ask_busy(): if that is in a call, it sleeps there. */
+static void ask_other(void)
+{
+	struct mqh *h = opn(conn(), OTHER, "qs");
+	int round, turn;
+
+	shared->ready++;
+	for (round = 0; !shared->over; round++) {
+		/* The first round has page faults. */
+		bool counts = round && shared->asking;
+		long before = sleeps();
+
+		for (turn = 0; turn < 3; turn++)
+			ask(h, OTHER, turn);
+		if (counts) {
+			shared->slept += sleeps() - before;
+			shared->met++;
+		}
+		nap(2);
+	}
+}
+
+TEST_F(users, busy_queue_holds_nobody_up)
+{
+	pid_t busy, same, other;
+
+	ASSERT_STREQ("OK", define(Q, "uid=7001"));
+	ASSERT_STREQ("OK", define(OTHER, "uid=7003"));
+	busy = start(keep_busy, JOE, false);
+	/* Its MQOPEN needs the names, and could be preempted with them. */
+	while (!depth(Q) && !shared->over)
+		nap(1);
+	same = start(ask_busy, JOE, true);
+	other = start(ask_other, ANN, true);
+	EXPECT_EQ(0, end_of(busy));
+	shared->over = 1;
+	EXPECT_EQ(0, end_of(same));
+	EXPECT_EQ(0, end_of(other));
+	TH_LOG("%ld times while somebody waited for the busy queue", shared->met);
+	EXPECT_EQ(0, shared->slept);
+}
+
+static bool write_file(const char *path, const char *text)
+{
+	int fd = open(path, O_WRONLY | O_CLOEXEC);
+	bool ok = write(fd, text, strlen(text)) > 0;
+
+	close(fd);
+	return ok;
+}
+
+static long memory_used(void)
+{
+	int fd = open(CGROUP "/memory.current", O_RDONLY | O_CLOEXEC);
+	char text[32] = "";
+
+	must(read(fd, text, sizeof(text) - 1) > 0);
+	close(fd);
+	return atol(text);
+}
+
+static void make_queues(void)
+{
+	MQHCONN hc = conn();
+	long before = memory_used();
+	MQLONG cc, rc;
+	MQHOBJ ho;
+	int i;
+
+	for (i = 0; i < QUEUES; i++) {
+		MQOD od = { MQOD_DEFAULT };
+
+		FIELD_SET(od.ObjectName, MODEL);
+		sprintf(od.DynamicQName, "KT.MADE.%d", i);
+		MQOPEN(hc, &od, MQOO_OUTPUT, &ho, &cc, &rc);
+		must(!rc);
+		MQCLOSE(hc, &ho, MQCO_NONE, &cc, &rc);
+	}
+	shared->charged = memory_used() - before;
+}
+
+/* O-DYN: queues that outlive their handles stay on their maker's account. */
+TEST_F(users, queues_are_charged_to_their_maker)
+{
+	char name[32];
+	int i;
+
+	ASSERT_STREQ("OK", define(MODEL, "model deftype=2 mode=0666"));
+	ASSERT_TRUE(write_file("/sys/fs/cgroup/cgroup.subtree_control",
+			       "+memory"));
+	ASSERT_EQ(0, mkdir(CGROUP, 0755));
+	ASSERT_TRUE(write_file(CGROUP "/cgroup.procs", "0"));
+	EXPECT_EQ(0, end_of(start(make_queues, JOE, false)));
+	write_file("/sys/fs/cgroup/cgroup.procs", "0");
+	TH_LOG("%ld bytes for each", shared->charged / QUEUES);
+	/* More than the queue alone, without the device behind its node. */
+	EXPECT_LT(4400, shared->charged / QUEUES);
+	for (i = 0; i < QUEUES; i++) {
+		sprintf(name, "KT.MADE.%d", i);
+		EXPECT_STREQ("OK", delete_q(name, 0));
+	}
+	rmdir(CGROUP);
+}
+
+TEST(read_only_dev_stays_so)
+{
+	int module = open("/lib/modules/kmq.ko", O_RDONLY | O_CLOEXEC);
+	struct statvfs dev;
+
+	if (module < 0)
+		SKIP(return, "not in a test machine");
+	ASSERT_EQ(0, syscall(SYS_delete_module, "kmq", O_NONBLOCK));
+	EXPECT_EQ(0, mount(NULL, "/dev", NULL, MS_REMOUNT | MS_RDONLY, NULL));
+	/* The file system alone is read-only, not this mount of it. */
+	EXPECT_EQ(0, mount(NULL, "/dev", NULL, MS_REMOUNT | MS_BIND, NULL));
+	EXPECT_EQ(EROFS, syscall(SYS_finit_module, module, "", 0) ? errno : 0);
+	EXPECT_TRUE(!statvfs("/dev", &dev) && dev.f_flag & ST_RDONLY);
+	EXPECT_EQ(0, mount(NULL, "/dev", NULL, MS_REMOUNT, NULL));
+	EXPECT_EQ(0, syscall(SYS_finit_module, module, "", 0));
+}
+
+TEST_HARNESS_MAIN

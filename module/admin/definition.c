@@ -10,6 +10,7 @@
 #include "admin/relied.h"
 #include "admin/resolve.h"
 #include "engine/account.h"
+#include "engine/clear.h"
 #include "engine/names.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
@@ -165,6 +166,7 @@ u32 kmq_admin_retire(struct kmq_queue *queue, enum kmq_retire how)
 	if (reason)
 		return reason;
 	kmq_queue_lock(queue);
+	kmq_queue_clear_locked(queue);
 	kmq_queue_purge_locked(queue);
 	mutex_unlock(&queue->lock);
 	/* The reference that the queue manager had. */

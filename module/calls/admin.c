@@ -12,6 +12,7 @@
 #include "calls/event.h"
 #include "calls/trigger.h"
 #include "common/limits.h"
+#include "engine/clear.h"
 #include "engine/names.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
@@ -179,9 +180,11 @@ int kmq_admin_clear(struct kmq_qmgr *qmgr, struct kmq_delete *cmd)
 		reason = MQRC_UNKNOWN_OBJECT_NAME;
 	else if (kmq_admin_has_work(queue))
 		reason = MQRC_Q_NOT_EMPTY;
-	else
-		kmq_queue_purge_locked(queue);
+	else if (kmq_queue_clear_locked(queue))
+		/* They were counted along with messages that are gone now. */
+		queue->seen.recheck |= KMQ_RECHECK_TRIGGER;
 	mutex_unlock(&queue->lock);
+	kmq_trigger_recheck(queue);
 	kmq_queue_put(queue);
 	return reason ? kmq_fail(cmd, reason) : kmq_ok(cmd);
 }

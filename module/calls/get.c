@@ -13,12 +13,10 @@
 #include "calls/get_wait.h"
 #include "calls/get_want.h"
 #include "calls/get_window.h"
+#include "engine/clear.h"
 #include "engine/mark.h"
 #include "engine/queue.h"
 #include "engine/signal.h"
-
-/* Of segments that are irregular so many are evaluated at one go, to begin with. */
-#define KMQ_GET_SETTLE	4096
 
 static bool kmq_get_reserve_mark(struct kmq_get_run *run,
 				 enum kmq_mark_kind kind, u32 option)
@@ -74,29 +72,52 @@ static noinline void kmq_get_release(struct kmq_get_run *run)
 		kmq_signal_free(run->signal);
 }
 
+static __always_inline bool kmq_get_is_prepared(struct kmq_get_run *run,
+						struct kmq_queue *queue,
+						u32 steps)
+{
+	return kmq_queue_cleared_locked(queue) &&
+	       kmq_search_prepare(&queue->store, &run->take.want, steps);
+}
+
 /*
- * Lock the queue, ready for a search. A get for a MsgId has first to see to the
- * index of these, one that asks for something complete to what changed among
- * irregular segments. However much that is, others have their turn meanwhile; as
- * they can change more segments, each go at these is longer than the last.
+ * However much is to be done before a search, others have their turn meanwhile. They
+ * can undo some of it: when there have been more goes than it takes undisturbed, which
+ * meets no message more than four times, each is longer than the last.
+ */
+static noinline int kmq_get_prepare(struct kmq_get_run *run,
+				    struct kmq_queue *queue)
+{
+	u32 goes = queue->store.count / (KMQ_AT_ONCE / 4);
+	u32 steps = KMQ_AT_ONCE;
+
+	do {
+		mutex_unlock(&queue->lock);
+		if (fatal_signal_pending(current))
+			return -EINTR;
+		cond_resched();
+		if (goes)
+			goes--;
+		else
+			steps = min_t(u64, 2ULL * steps, U32_MAX);
+		kmq_queue_lock(queue);
+	} while (!kmq_get_is_prepared(run, queue, steps));
+	return 0;
+}
+
+/*
+ * Lock the queue, ready for a search.
  *
  * Return: 0, or -EINTR, with nothing locked: the caller was killed.
  */
 static int kmq_get_lock(struct kmq_get_run *run)
 {
 	struct kmq_queue *queue = run->take.handle->queue;
-	u32 steps = KMQ_GET_SETTLE;
 
 	kmq_queue_lock(queue);
-	while (!kmq_search_prepare(&queue->store, &run->take.want, steps)) {
-		mutex_unlock(&queue->lock);
-		if (fatal_signal_pending(current))
-			return -EINTR;
-		cond_resched();
-		steps = min_t(u64, 2ULL * steps, U32_MAX);
-		kmq_queue_lock(queue);
-	}
-	return 0;
+	if (likely(kmq_get_is_prepared(run, queue, KMQ_AT_ONCE)))
+		return 0;
+	return kmq_get_prepare(run, queue);
 }
 
 /* The get ends without a message, and gives the lock of its queue up. */

@@ -37,6 +37,7 @@ bool kmq_chain_evaluate(const struct kmq_group *group,
 static void kmq_chain_changed(struct kmq_segments *segments, s32 offset)
 {
 	segments->stale = offset - 1;
+	memset(segments->head_from, 0, sizeof(segments->head_from));
 }
 
 /**
@@ -52,7 +53,7 @@ void kmq_chain_arrived(const struct kmq_group *group,
 	bool was;
 
 	item->whole = false;
-	if (item->offset <= segments->stale)
+	if (segments->stale > 0 && item->offset <= segments->stale)
 		return;
 	item->whole = kmq_chain_evaluate(group, segments, item);
 	if (!item->offset || !kmq_item_is_first(item))
@@ -107,20 +108,28 @@ static bool kmq_chain_is_of(const struct kmq_member *item,
 	return item && item->segments == segments && item->kind == kind;
 }
 
-/* Judge heads of one kind anew, and file them by that. */
-static void kmq_chain_settle_heads(struct kmq_store *store,
-				   const struct kmq_group *group,
-				   const struct kmq_segments *segments,
-				   enum kmq_item_kind kind)
+/* Evaluate heads of one kind anew, and file them by that. Return: all of them? */
+static bool kmq_chain_settle_heads(struct kmq_store *store,
+				   struct kmq_segments *segments, bool grouped,
+				   u32 *steps)
 {
-	struct kmq_member *item = kmq_item_from(group, segments->seq, kind, 0);
+	enum kmq_item_kind kind = grouped ? kmq_segments_head_kind(segments) :
+					    kmq_segments_kind(segments);
+	u64 *from = &segments->head_from[grouped];
+	struct kmq_member *item;
 
+	item = kmq_item_of_kind(segments->group, segments->seq, kind, 0, *from);
 	for (; kmq_chain_is_of(item, segments, kind) && !item->offset;
 	     item = kmq_item_following(item)) {
-		item->whole = kmq_chain_evaluate(group, segments, item);
+		if (!*steps)
+			return false;
+		--*steps;
+		item->whole = kmq_chain_evaluate(segments->group, segments, item);
 		kmq_store_refile(store, item->msg);
+		*from = item->msg->key + 1;
 		cond_resched();
 	}
+	return true;
 }
 
 /**
@@ -153,9 +162,10 @@ bool kmq_chain_settle(struct kmq_store *store, struct kmq_group *group,
 			item->whole = kmq_chain_evaluate(group, segments, item);
 		cond_resched();
 	}
+	segments->stale = 0;
+	if (!kmq_chain_settle_heads(store, segments, false, steps) ||
+	    !kmq_chain_settle_heads(store, segments, true, steps))
+		return false;
 	segments->stale = -1;
-	kmq_chain_settle_heads(store, group, segments, kind);
-	kmq_chain_settle_heads(store, group, segments,
-			       kmq_segments_head_kind(segments));
 	return true;
 }

@@ -29,9 +29,9 @@ bool kmq_segments_whole(struct kmq_store *store, const struct kmq_msg *first)
 {
 	const struct kmq_member *member = first->member;
 
+	kmq_store_settle(store);
 	if (!member->segments->irregular)
 		return member->segments->complete;
-	kmq_store_settle(store);
 	return kmq_chain_evaluate(member->group, member->segments, member);
 }
 
@@ -215,8 +215,9 @@ static void kmq_group_update(struct kmq_store *store, struct kmq_msg *msg,
 	bool was_whole = segments && segments->complete;
 	bool rose;
 
-	if (segments)
-		kmq_segments_changed(group, segments, member->offset, arrived);
+	if (segments && !kmq_segments_changed(segments, member->offset, arrived,
+					      store->rise_steps))
+		list_move_tail(&segments->unsettled, &store->unsettled);
 	if (!segments || !member->offset || segments->complete ||
 	    was_whole != segments->complete)
 		kmq_group_changed(group, member->seq);
@@ -225,7 +226,8 @@ static void kmq_group_update(struct kmq_store *store, struct kmq_msg *msg,
 	else if (segments && segments->complete && !was_whole)
 		kmq_group_raise(store, group, member->seq, member->seq);
 	rose = (group->complete && !was_complete) ||
-	       (segments && segments->complete && !was_whole);
+	       (segments && segments->complete && !was_whole) ||
+	       (segments && !list_empty(&segments->unsettled));
 	if (rose || !arrived)
 		kmq_group_note(store, group, rose);
 }
@@ -248,7 +250,7 @@ static void kmq_group_update_later(struct kmq_store *store,
 }
 
 /**
- * kmq_segments_settle - bring irregular segments, and their group, up to date
+ * kmq_segments_settle - bring segments, and their group, up to date
  * @store: the store
  * @segments: segments object in kmq_store.unsettled
  * @steps: how many segments may be judged; what is left of them
@@ -264,13 +266,14 @@ bool kmq_segments_settle(struct kmq_store *store,
 
 	if (!kmq_chain_settle(store, group, segments, steps))
 		return false;
-	list_del_init(&segments->unsettled);
 	if (segments->unwalked) {
 		segments->unwalked = false;
 		segments->complete = false;
 		segments->next_offset = 0;
-		kmq_segments_advance(group, segments);
 	}
+	if (!kmq_segments_advance(segments, steps))
+		return false;
+	list_del_init(&segments->unsettled);
 	kmq_group_changed(group, segments->seq);
 	if (group->complete && !was_complete)
 		kmq_group_raise(store, group, 0, KMQ_MAX_SEQ);
@@ -280,7 +283,7 @@ bool kmq_segments_settle(struct kmq_store *store,
 }
 
 /**
- * kmq_groups_settle - bring what is known about irregular segments up to date
+ * kmq_groups_settle - bring what is known about segments up to date
  * @store: the store
  * @steps: how many segments may be judged now
  *
@@ -311,6 +314,7 @@ void kmq_group_add(struct kmq_store *store, struct kmq_msg *msg)
 
 	if (segments)
 		kmq_segments_check_regular(msg);
+	kmq_scan_arrival(&store->scan, msg);
 	kmq_item_add(group, member);
 	kmq_tree_add(&group->order, &member->order_node, kmq_member_less);
 	group->loose += !kmq_is_in_group(msg);

@@ -21,7 +21,8 @@ struct kmq_store;
  *
  * Completeness is kept, not found by scanning. A segments object knows its
  * frontier: up to which offset the chain from 0 reaches. A change in front of or
- * at the frontier moves it; a change behind it costs nothing.
+ * at the frontier moves it; a change behind it costs nothing. If it has far to go,
+ * that is left to the next one who asks for something complete.
  *
  * In a group one message *leads* for each sequence number whose logical message is
  * complete: the first in physical order of those that begin such a one. The tree
@@ -50,6 +51,8 @@ struct kmq_store;
  * @unwalked: irregular: something has changed there, or in front
  * @stale: irregular: offset up to which kmq_member.whole is to be found out anew,
  *	0: only of heads, -1: nowhere
+ * @head_from: while @stale is 0: heads with a smaller key have been dealt with,
+ *	of those that are not in the group and of those that are
  * @group: the group it is in
  * @unsettled: in kmq_store.unsettled, or empty
  * @refs: messages on the queue that belong to it; see kmq_group_leave()
@@ -64,6 +67,7 @@ struct kmq_segments {
 	bool unwalked;
 	s32 stale;
 	s64 next_offset;
+	u64 head_from[2];
 	struct kmq_group *group;
 	struct list_head unsettled;
 	refcount_t refs;

@@ -357,19 +357,6 @@ static struct kmq_member *kmq_item_report(const struct kmq_group *group,
 	return best;
 }
 
-static struct kmq_member *kmq_item_of_kind(const struct kmq_group *group,
-					   s32 seq, enum kmq_item_kind kind,
-					   s32 offset, u64 from)
-{
-	u64 place = kmq_item_place(seq, kind, offset);
-	struct kmq_member *item;
-
-	if (kind == KMQ_ITEM_REPORT && offset)
-		return kmq_item_report(group, place, from);
-	item = kmq_item_find(group, place, 0, from);
-	return item && kmq_item_place_of(item) == place ? item : NULL;
-}
-
 /**
  * kmq_segment_length - bytes of the logical message a segment stands for
  * @msg: a segment
@@ -406,6 +393,27 @@ struct kmq_msg *kmq_group_next(const struct kmq_group *group, u64 from)
 		}
 	}
 	return found;
+}
+
+/**
+ * kmq_item_of_kind - first item of a place in physical order, from a key on
+ * @group: the group
+ * @seq: MsgSeqNumber
+ * @kind: kind
+ * @offset: Offset
+ * @from: smallest key that will do
+ */
+struct kmq_member *kmq_item_of_kind(const struct kmq_group *group,
+				    s32 seq, enum kmq_item_kind kind,
+				    s32 offset, u64 from)
+{
+	u64 place = kmq_item_place(seq, kind, offset);
+	struct kmq_member *item;
+
+	if (kind == KMQ_ITEM_REPORT && offset)
+		return kmq_item_report(group, place, from);
+	item = kmq_item_find(group, place, 0, from);
+	return item && kmq_item_place_of(item) == place ? item : NULL;
 }
 
 /**

@@ -74,6 +74,9 @@ bool kmq_item_same_place(const struct kmq_member *a,
 			 const struct kmq_member *b);
 s32 kmq_segment_length(const struct kmq_msg *msg);
 struct kmq_msg *kmq_group_next(const struct kmq_group *group, u64 from);
+struct kmq_member *kmq_item_of_kind(const struct kmq_group *group,
+				    s32 seq, enum kmq_item_kind kind,
+				    s32 offset, u64 from);
 struct kmq_msg *kmq_group_item(const struct kmq_group *group, s32 seq,
 			       s32 offset, u64 from);
 

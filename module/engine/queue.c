@@ -299,10 +299,10 @@ void kmq_queue_report_expired(struct kmq_queue *queue)
 }
 
 /**
- * kmq_queue_purge_locked - discard every message of the store and every lock
- * @queue: the queue, locked; there is no uncommitted work that must be kept
+ * kmq_queue_purge_locks_locked - discard the messages that handles have locked
+ * @queue: the queue, locked
  */
-void kmq_queue_purge_locked(struct kmq_queue *queue)
+void kmq_queue_purge_locks_locked(struct kmq_queue *queue)
 {
 	struct kmq_handle *handle;
 	struct kmq_msg *msg;
@@ -318,6 +318,17 @@ void kmq_queue_purge_locked(struct kmq_queue *queue)
 			kmq_queue_forget_locked(queue, msg);
 			cond_resched();
 		}
+}
+
+/**
+ * kmq_queue_purge_locked - discard every message of the store and every lock
+ * @queue: the queue, locked; there is no uncommitted work that must be kept
+ */
+void kmq_queue_purge_locked(struct kmq_queue *queue)
+{
+	struct kmq_msg *msg;
+
+	kmq_queue_purge_locks_locked(queue);
 	while ((msg = kmq_store_next(&queue->store, ~0U, 0))) {
 		kmq_queue_discard_locked(queue, msg);
 		cond_resched();

@@ -289,6 +289,7 @@ void kmq_queue_leave_group(struct kmq_queue *queue, struct kmq_msg *msg);
 void kmq_queue_forget_locked(struct kmq_queue *queue, struct kmq_msg *msg);
 void kmq_queue_retire_locked(struct kmq_queue *queue, struct kmq_msg *msg,
 			     struct kmq_msg **spares);
+void kmq_queue_purge_locks_locked(struct kmq_queue *queue);
 void kmq_queue_purge_locked(struct kmq_queue *queue);
 void kmq_queue_sweep_later(struct kmq_queue *queue);
 

@@ -36,6 +36,9 @@ static u32 kmq_search_classes(const struct kmq_search *want)
 		classes = kmq_kind_classes(KMQ_KIND_HEAD, KMQ_LEVELS);
 	else if (first)
 		classes &= ~kmq_kind_classes(KMQ_KIND_REST, KMQ_LEVELS);
+	if ((want->flags & KMQ_WANT_SEQ && want->seq != 1) ||
+	    (want->flags & KMQ_WANT_OFFSET && want->offset))
+		classes &= ~kmq_kind_classes(KMQ_KIND_HEAD, KMQ_LEVELS);
 	if (want->flags & KMQ_WANT_NO_CO_OP)
 		classes &= KMQ_UNMARKED_CLASSES;
 	for (kind = 0; kind < KMQ_KINDS; kind++)
@@ -199,12 +202,79 @@ static void kmq_search_help_rise(struct kmq_store *store)
 			return;
 }
 
+/* Is it known what lies in front of a search that has come to @from? */
+static bool kmq_scan_serves(const struct kmq_scan *scan,
+			    const struct kmq_search *want, u64 from)
+{
+	return scan->by_seq == !!(want->flags & KMQ_WANT_SEQ) &&
+	       scan->by_offset == !!(want->flags & KMQ_WANT_OFFSET) &&
+	       (!scan->by_seq || scan->seq == want->seq) &&
+	       (!scan->by_offset || scan->offset == want->offset) &&
+	       from >= scan->from && from <= scan->upto;
+}
+
+static struct kmq_msg *kmq_search_next(const struct kmq_store *store,
+				       const struct kmq_search *want,
+				       u32 classes, u64 from)
+{
+	u32 heads = kmq_kind_classes(KMQ_KIND_HEAD, KMQ_LEVELS);
+	struct kmq_msg *head, *other;
+
+	if (likely(!(want->flags & KMQ_WANT_NUMBERS)) ||
+	    !kmq_scan_serves(&store->scan, want, from))
+		return kmq_store_next(store, classes, from);
+	head = kmq_store_next(store, classes & heads, from);
+	other = kmq_store_next(store, classes & ~heads, store->scan.upto);
+	return !other || (head && head->key < other->key) ? head : other;
+}
+
+/**
+ * kmq_search_scan - pass over messages that do not have the numbers asked for
+ * @store: the store
+ * @want: conditions, with KMQ_WANT_NUMBERS and without KMQ_WANT_KEYED
+ * @steps: over how many at most
+ *
+ * Return: false if there are more of them in front of the first candidate.
+ */
+bool kmq_search_scan(struct kmq_store *store, const struct kmq_search *want,
+		     u32 steps)
+{
+	u32 classes = kmq_search_classes(want);
+	u32 others = ~kmq_kind_classes(KMQ_KIND_HEAD, KMQ_LEVELS);
+	struct kmq_scan *scan = &store->scan;
+	struct kmq_msg *msg, *head;
+
+	if (!kmq_scan_serves(scan, want, want->from))
+		*scan = (struct kmq_scan) {
+			.seq = want->seq,
+			.offset = want->offset,
+			.by_seq = want->flags & KMQ_WANT_SEQ,
+			.by_offset = want->flags & KMQ_WANT_OFFSET,
+			.from = want->from,
+			.upto = want->from,
+		};
+	msg = kmq_search_next(store, want, classes, want->from);
+	if (!msg || !msg->member || kmq_scan_fits(scan, msg->member))
+		return true;
+	head = kmq_store_next(store, classes & ~others, want->from);
+	for (; steps; steps--) {
+		/* Of any class: that of a message changes while it is there. */
+		msg = kmq_store_next(store, others, scan->upto);
+		if (!msg || (head && head->key < msg->key) ||
+		    kmq_scan_fits(scan, msg->member))
+			return true;
+		scan->upto = msg->key + 1;
+		cond_resched();
+	}
+	return false;
+}
+
 /* First message at or behind @from of a class, or of a group that is rising. */
 static struct kmq_msg *kmq_search_classed(const struct kmq_store *store,
 					  const struct kmq_search *want,
 					  u32 classes, u64 from)
 {
-	struct kmq_msg *best = kmq_store_next(store, classes, from);
+	struct kmq_msg *best = kmq_search_next(store, want, classes, from);
 	struct kmq_group *group;
 
 	if (likely(!want->min_level))
@@ -253,7 +323,7 @@ struct kmq_msg *kmq_search_indexes(struct kmq_store *store,
 			from = kmq_mark_skip(want->unmarked_for, from);
 			rank = kmq_key_rank(from);
 		}
-		if (classes)
+		if (!(want->flags & KMQ_WANT_KEYED))
 			msg = kmq_search_classed(store, want, classes, from);
 		else
 			msg = kmq_search_keyed(store, want, from);

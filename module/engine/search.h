@@ -54,6 +54,7 @@ struct kmq_search {
 #define KMQ_WANT_NO_CO_OP	BIT(9)	/* without a co-operative mark */
 #define KMQ_WANT_KIND		BIT(10)	/* a report, or no report (M-SEG-11) */
 
+#define KMQ_WANT_NUMBERS (KMQ_WANT_SEQ | KMQ_WANT_OFFSET)
 #define KMQ_WANT_KEYED	(KMQ_WANT_MSG_ID | KMQ_WANT_CORREL_ID | \
 			 KMQ_WANT_GROUP_ID | KMQ_WANT_KEY)
 
@@ -70,11 +71,14 @@ static inline bool kmq_store_is_ready(const struct kmq_store *store, u32 flags)
 	       store->count <= KMQ_AT_ONCE;
 }
 
+bool kmq_search_scan(struct kmq_store *store, const struct kmq_search *want,
+		     u32 steps);
+
 /**
  * kmq_search_prepare - do some of what has to be done before a search
  * @store: the store
  * @want: conditions
- * @steps: how many irregular segments may be evaluated
+ * @steps: how many messages may be dealt with
  *
  * Return: true if nothing is left.
  */
@@ -84,6 +88,10 @@ static __always_inline bool kmq_search_prepare(struct kmq_store *store,
 {
 	if (unlikely(!kmq_store_is_ready(store, want->flags)) &&
 	    !kmq_store_index_msg_ids(store, KMQ_AT_ONCE))
+		return false;
+	if (unlikely(want->flags & KMQ_WANT_NUMBERS) &&
+	    !(want->flags & KMQ_WANT_KEYED) &&
+	    !kmq_search_scan(store, want, steps))
 		return false;
 	return likely(!want->min_level) || list_empty(&store->unsettled) ||
 	       kmq_groups_settle(store, steps);

@@ -68,18 +68,22 @@ struct kmq_msg *kmq_segment_next(const struct kmq_msg *msg)
 
 /**
  * kmq_segments_advance - move the frontier as far as the chain goes
- * @group: the group
- * @segments: a segments object of it
+ * @segments: a segments object
+ * @steps: over how many segments at most; what is left of that
+ *
+ * Return: false if there were not enough: there is more to be done.
  */
-void kmq_segments_advance(const struct kmq_group *group,
-			  struct kmq_segments *segments)
+bool kmq_segments_advance(struct kmq_segments *segments, u32 *steps)
 {
 	while (!segments->complete && segments->next_offset <= KMQ_MAX_OFFSET) {
-		struct kmq_msg *msg = kmq_segment_at(group, segments,
+		struct kmq_msg *msg = kmq_segment_at(segments->group, segments,
 						     segments->next_offset);
 
 		if (!msg)
-			return;
+			break;
+		if (!*steps)
+			return false;
+		--*steps;
 		if (msg->msg_flags & MQMF_LAST_SEGMENT) {
 			segments->complete = true;
 			segments->last_in_group =
@@ -87,34 +91,36 @@ void kmq_segments_advance(const struct kmq_group *group,
 		} else if (kmq_segment_length(msg) > 0) {
 			segments->next_offset += kmq_segment_length(msg);
 		} else {
-			return;
+			break;
 		}
 		cond_resched();
 	}
+	return true;
 }
 
 /**
  * kmq_segments_changed - a regular segment came or went
- * @group: the group
- * @segments: a segments object of it
- * @offset: Offset of the segment
+ * @segments: its segments object
+ * @offset: its Offset
  * @arrived: it came
+ * @steps: over how many segments the frontier may move now
  *
  * An arrival at the frontier lets it advance; what lies behind an open frontier
  * does not matter; for anything else the chain is followed from its beginning,
  * which ends at once when the first one is gone.
+ *
+ * Return: false if the frontier has further to go.
  */
-void kmq_segments_changed(const struct kmq_group *group,
-			  struct kmq_segments *segments, s32 offset,
-			  bool arrived)
+bool kmq_segments_changed(struct kmq_segments *segments, s32 offset,
+			  bool arrived, u32 steps)
 {
 	if (!segments->complete && offset > segments->next_offset)
-		return;
+		return true;
 	if (!arrived || segments->complete || offset < segments->next_offset) {
 		segments->complete = false;
 		segments->next_offset = 0;
 	}
-	kmq_segments_advance(group, segments);
+	return kmq_segments_advance(segments, &steps);
 }
 
 /**
@@ -149,4 +155,5 @@ void kmq_segments_check_regular(struct kmq_msg *msg)
 	segments->irregular = true;
 	segments->unwalked = true;
 	segments->stale = KMQ_MAX_OFFSET;
+	memset(segments->head_from, 0, sizeof(segments->head_from));
 }

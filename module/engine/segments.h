@@ -5,11 +5,9 @@
 #include "engine/group.h"
 
 struct kmq_msg *kmq_segment_next(const struct kmq_msg *msg);
-void kmq_segments_advance(const struct kmq_group *group,
-			  struct kmq_segments *segments);
-void kmq_segments_changed(const struct kmq_group *group,
-			  struct kmq_segments *segments, s32 offset,
-			  bool arrived);
+bool kmq_segments_advance(struct kmq_segments *segments, u32 *steps);
+bool kmq_segments_changed(struct kmq_segments *segments, s32 offset,
+			  bool arrived, u32 steps);
 bool kmq_segments_lead_over(const struct kmq_segments *segments,
 			    const struct kmq_member *item);
 void kmq_segments_check_regular(struct kmq_msg *msg);

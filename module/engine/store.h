@@ -9,6 +9,7 @@
 #include "common/compat.h"
 #include "engine/group.h"
 #include "engine/msg.h"
+#include "engine/scan.h"
 #include "engine/tree.h"
 
 /**
@@ -58,6 +59,7 @@
  * @expiring_count: messages in @expiring
  * @msg_ids_upto: messages with a smaller key are in @by_msg_id: 0 none,
  *	U64_MAX all
+ * @clear_upto: messages up to this number of arrival are being discarded, or 0
  * @order: messages by key, one tree for each class
  * @by_msg_id: messages by (MsgId, key), see @msg_ids_upto
  * @by_correl_id: messages with a CorrelId that is not null, by (CorrelId, key)
@@ -67,9 +69,11 @@
  * @changed: struct kmq_group that lost a message or became more complete, and
  *	about which none of @askers was asked yet; empty whenever the lock is given
  *	up
- * @unsettled: struct kmq_segments that are irregular and have changed
+ * @unsettled: struct kmq_segments that are irregular and have changed, or whose
+ *	frontier has further to go
  * @rising: struct kmq_group whose messages may be filed too low
- * @rise_steps: so many messages are filed anew at once, at most
+ * @scan: what the last search by numbers alone has passed
+ * @rise_steps: so many messages are filed anew, or passed by a frontier, at once
  * @askers: gets that wait for something complete, and such signals
  * @showing: what comes and goes just now is shown to one getter only
  *
@@ -80,6 +84,7 @@ struct kmq_store {
 	u32 count;
 	u32 expiring_count;
 	u64 msg_ids_upto;
+	u64 clear_upto;
 	struct kmq_tree order[KMQ_CLASSES];
 	struct kmq_tree by_msg_id;
 	struct kmq_tree by_correl_id;
@@ -89,6 +94,7 @@ struct kmq_store {
 	struct list_head changed;
 	struct list_head unsettled;
 	struct list_head rising;
+	struct kmq_scan scan;
 	u32 rise_steps;
 	u32 askers;
 	bool showing;

@@ -9,7 +9,9 @@
  */
 #include <linux/mm.h>
 #include <linux/sched.h>
+#include <linux/sizes.h>
 #include <linux/slab.h>
+#include <linux/vmalloc.h>
 #include <linux/ktime.h>
 #include "engine/complete.h"
 #include "engine/handle.h"
@@ -209,10 +211,12 @@ bool kmq_take_begins_row(const struct kmq_take *take, u64 until)
 int kmq_take_grow(struct kmq_take *take)
 {
 	u32 room = take->needed;
+	size_t size = array_size(room, sizeof(*take->msgs));
 
 	kmq_take_free(take);
-	take->msgs = kvmalloc_array(room, sizeof(*take->msgs),
-				    GFP_KERNEL_ACCOUNT);
+	/* Contiguous pages would be cleared without a point to reschedule at. */
+	take->msgs = size > SZ_128K ? __vmalloc(size, GFP_KERNEL_ACCOUNT) :
+				      kvmalloc(size, GFP_KERNEL_ACCOUNT);
 	if (!take->msgs) {
 		take->msgs = take->few;
 		return -ENOMEM;

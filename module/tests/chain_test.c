@@ -194,7 +194,8 @@ static void kmq_chain_many_heads(struct kunit *test)
 	/* A little at a time: it ends, and finds the same. */
 	for (i = 0; !kmq_groups_settle(store, 10); i++)
 		KUNIT_EXPECT_TRUE(test, i < 300);
-	KUNIT_EXPECT_GT(test, i, 20);
+	/* 300 places, 300 heads, and the frontier's way over 301 segments */
+	KUNIT_EXPECT_GT(test, i, 85);
 	KUNIT_EXPECT_PTR_EQ(test, kmq_search_first(store, &want), first);
 	kmq_queue_discard_locked(queue, msg);
 	KUNIT_EXPECT_NULL(test, kmq_search_first(store, &want));

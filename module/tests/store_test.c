@@ -5,6 +5,7 @@
 #include <linux/sort.h>
 #include <linux/vmalloc.h>
 #include "common/id.h"
+#include "engine/clear.h"
 #include "engine/store.h"
 #include "engine/token.h"
 #include "fixture.h"
@@ -255,6 +256,54 @@ static void kmq_store_expiring(struct kunit *test)
 	mutex_unlock(&queue->lock);
 }
 
+/* U-BACK-2: what comes to a place that a search has passed is found. */
+static void kmq_store_scan_in_steps(struct kunit *test)
+{
+	struct kmq_search want = { .flags = KMQ_WANT_SEQ, .seq = 9 };
+	struct kmq_queue *queue = kmq_fix_of(test)->queues[0];
+	struct kmq_store *store = &queue->store;
+	struct kmq_msg *msgs[8];
+	int i;
+
+	for (i = 0; i < 8; i++)
+		msgs[i] = kmq_fix_put(test, queue,
+				      KMQ_SPEC(.group = 1, .seq = i % 7 ? 2 : 9,
+					       .flags = MQMF_MSG_IN_GROUP));
+	mutex_lock(&queue->lock);
+	kmq_store_del(store, msgs[0]);
+	KUNIT_EXPECT_FALSE(test, kmq_search_prepare(store, &want, 4));
+	KUNIT_EXPECT_TRUE(test, kmq_search_prepare(store, &want, 4));
+	KUNIT_EXPECT_PTR_EQ(test, kmq_search_first(store, &want), msgs[7]);
+	want.seq = 2;
+	KUNIT_EXPECT_PTR_EQ(test, kmq_search_first(store, &want), msgs[1]);
+	want.seq = 9;
+	kmq_store_add(store, msgs[0]);
+	KUNIT_EXPECT_PTR_EQ(test, kmq_search_first(store, &want), msgs[0]);
+	mutex_unlock(&queue->lock);
+}
+
+/* What is put while a queue is being cleared stays, whatever its priority. */
+static void kmq_store_clear_in_steps(struct kunit *test)
+{
+	struct kmq_queue *queue = kmq_fix_of(test)->queues[0];
+	int i;
+
+	for (i = 0; i < KMQ_AT_ONCE + 500; i++)
+		kmq_fix_put(test, queue, KMQ_SPEC(.priority = i % 10));
+	mutex_lock(&queue->lock);
+	queue->store.clear_upto = queue->last_arrival;
+	KUNIT_EXPECT_FALSE(test, kmq_queue_cleared_locked(queue));
+	mutex_unlock(&queue->lock);
+	for (i = 0; i < 10; i++)
+		kmq_fix_put(test, queue, KMQ_SPEC(.priority = i));
+	mutex_lock(&queue->lock);
+	KUNIT_EXPECT_TRUE(test, kmq_queue_cleared_locked(queue));
+	for (i = 0; i < 10; i++)
+		KUNIT_EXPECT_EQ(test, queue->depth_of[i], 1);
+	KUNIT_EXPECT_EQ(test, queue->store.clear_upto, 0);
+	mutex_unlock(&queue->lock);
+}
+
 /* Messages come and go while the index by MsgId is made in steps. */
 static void kmq_store_msg_ids_in_steps(struct kunit *test)
 {
@@ -404,6 +453,8 @@ static struct kunit_case kmq_store_cases[] = {
 	KUNIT_CASE(kmq_store_after_removed),
 	KUNIT_CASE(kmq_store_classes),
 	KUNIT_CASE(kmq_store_expiring),
+	KUNIT_CASE(kmq_store_scan_in_steps),
+	KUNIT_CASE(kmq_store_clear_in_steps),
 	KUNIT_CASE(kmq_store_msg_ids_in_steps),
 	KUNIT_CASE(kmq_store_live),
 	KUNIT_CASE(kmq_store_tokens),

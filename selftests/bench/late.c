@@ -281,6 +281,10 @@ static void late_group(void)
 	      try_get);
 	watch(&late, "group.back", "MQBACK of that get", back_out);
 	watch(&late, "group.browse", "browse for a complete one", get);
+	late.call.gmo.Options = MQGMO_BROWSE_FIRST;
+	late.call.gmo.MatchOptions = MQMO_MATCH_MSG_SEQ_NUMBER;
+	late.call.md.MsgSeqNumber = depth;
+	watch(&late, "group.seq", "browse by MsgSeqNumber, the last has it", get);
 	late_close(&late);
 }
 
@@ -426,11 +430,13 @@ static void late_all(void)
 static void late_long(void)
 {
 	int longest = q_qmgr_set(MQIA_MAX_MSG_LENGTH, LONG_MSG);
-	char *data = calloc(1, LONG_MSG);
+	char *data = malloc(LONG_MSG);
 	struct late late;
 
 	if (!data)
 		die("no memory");
+	/* Or the clearing of huge pages at their first use would be measured. */
+	memset(data, 1, LONG_MSG);
 	late_open(&late);
 	late.call.data = data;
 	late.call.length = LONG_MSG;

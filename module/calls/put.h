@@ -87,6 +87,8 @@ u32 kmq_put_check(struct kmq_put_run *run, u32 index,
 u32 kmq_put_check_item(struct kmq_put_run *run, u32 index,
 		       const struct kmq_md_ext *ext);
 u32 kmq_put_check_state(const struct kmq_put_run *run, u32 index);
+u32 kmq_put_check_any(struct kmq_handle *handle);
+s32 kmq_put_max_length(const struct kmq_qmgr *qmgr, const struct kmq_queue *queue);
 u32 kmq_put_too_big(const struct kmq_put_run *run, u32 index);
 void kmq_put_not_made(struct kmq_put_run *run, u32 index, int err);
 

@@ -9,6 +9,7 @@
 #include "calls/put.h"
 #include "calls/route.h"
 #include "calls/xmit.h"
+#include "common/compat.h"
 #include "common/limits.h"
 #include "engine/context.h"
 #include "engine/qmgr.h"
@@ -103,17 +104,26 @@ static u32 kmq_put_check_context(const struct kmq_put_run *run, u32 options)
 	return MQRC_NONE;
 }
 
+/* Line 2 */
+static u32 kmq_put_check_object(const struct kmq_put_run *run)
+{
+	if (READ_ONCE(run->queue->deleted) && !run->no_dest)
+		return run->handle ? MQRC_Q_DELETED : MQRC_UNKNOWN_OBJECT_NAME;
+	if (run->handle && unlikely(run->handle->generation !=
+				    kmq_handle_generation(run->handle)))
+		return MQRC_OBJECT_CHANGED;
+	return MQRC_NONE;
+}
+
 /* Lines 2 to 10 */
 static u32 kmq_put_check_call(const struct kmq_put_run *run,
 			      const struct kmq_put *cmd)
 {
 	u32 reason;
 
-	if (READ_ONCE(run->queue->deleted) && !run->no_dest)
-		return run->handle ? MQRC_Q_DELETED : MQRC_UNKNOWN_OBJECT_NAME;
-	if (run->handle && unlikely(run->handle->generation !=
-				    kmq_handle_generation(run->handle)))
-		return MQRC_OBJECT_CHANGED;
+	reason = kmq_put_check_object(run);
+	if (reason)
+		return reason;
 	if (!cmd->pmo_version || cmd->pmo_version > 3)
 		return MQRC_PMO_ERROR;
 	if (!cmd->md_version || cmd->md_version > 2)
@@ -208,11 +218,23 @@ static u32 kmq_put_check_md(const struct kmq_md *md, struct kmq_put_plan *plan,
 	return MQRC_NONE;
 }
 
+/**
+ * kmq_put_max_length - the longest message that is stored in one piece
+ * @qmgr: queue manager of the putter
+ * @queue: queue
+ *
+ * Return: bytes.
+ */
+s32 kmq_put_max_length(const struct kmq_qmgr *qmgr, const struct kmq_queue *queue)
+{
+	return min(READ_ONCE(queue->attrs.max_msg_length),
+		   READ_ONCE(qmgr->attrs.max_msg_length));
+}
+
 /* What fits into one message of its queue, without what is placed in front. */
 static s32 kmq_put_limit(const struct kmq_put_run *run)
 {
-	return min(READ_ONCE(run->queue->attrs.max_msg_length),
-		   READ_ONCE(run->conn->qmgr->attrs.max_msg_length)) -
+	return kmq_put_max_length(run->conn->qmgr, run->queue) -
 	       (s32)run->plan->head;
 }
 
@@ -246,11 +268,37 @@ static u32 kmq_put_check_size(const struct kmq_put_run *run, u32 index)
 	return MQRC_NONE;
 }
 
-static bool kmq_put_inhibited(const struct kmq_put_run *run)
+static u32 kmq_put_check_way(const struct kmq_put_run *run)
 {
-	return READ_ONCE(run->queue->attrs.inhibit_put) ||
-	       READ_ONCE(run->named->attrs.inhibit_put) ||
-	       (unlikely(run->dest) && kmq_dest_inhibited(run->dest));
+	if (unlikely(run->no_dest))
+		return run->no_dest;
+	if (READ_ONCE(run->queue->attrs.inhibit_put) ||
+	    READ_ONCE(run->named->attrs.inhibit_put) ||
+	    (unlikely(run->dest) && kmq_dest_inhibited(run->dest)))
+		return MQRC_PUT_INHIBITED;
+	return MQRC_NONE;
+}
+
+static u32 kmq_put_check_doom(const struct kmq_put_run *run)
+{
+	return run->conn->uow.doomed ? MQRC_BACKED_OUT : MQRC_NONE;
+}
+
+/**
+ * kmq_put_check_any - what would refuse any put in the unit of work, room apart
+ * @handle: handle
+ *
+ * Return: 0 or the reason.
+ */
+u32 kmq_put_check_any(struct kmq_handle *handle)
+{
+	struct kmq_put_run run kmq_uninit;
+
+	kmq_put_run_through(&run, handle);
+	run.dest = NULL;
+	run.no_dest = MQRC_NONE;
+	return kmq_put_check_object(&run) ?: kmq_put_check_open(&run, 0) ?:
+	       kmq_put_check_way(&run) ?: kmq_put_check_doom(&run);
 }
 
 /**
@@ -265,12 +313,10 @@ u32 kmq_put_check_state(const struct kmq_put_run *run, u32 index)
 	const struct kmq_put_plan *plan = run->plan;
 	const struct kmq_queue *queue = run->queue;
 	const struct kmq_unit *uow = &run->conn->uow;
-	u32 reason;
+	u32 reason = kmq_put_check_way(run);
 
-	if (unlikely(run->no_dest))
-		return run->no_dest;
-	if (kmq_put_inhibited(run))
-		return MQRC_PUT_INHIBITED;
+	if (reason)
+		return reason;
 	if (plan->persistent &&
 	    READ_ONCE(queue->attrs.definition_type) ==
 	    MQQDT_TEMPORARY_DYNAMIC)
@@ -281,8 +327,9 @@ u32 kmq_put_check_state(const struct kmq_put_run *run, u32 index)
 	if (READ_ONCE(queue->depth) >= READ_ONCE(queue->attrs.max_q_depth))
 		return MQRC_Q_FULL;
 	if (plan->syncpoint) {
-		if (uow->doomed)
-			return MQRC_BACKED_OUT;
+		reason = kmq_put_check_doom(run);
+		if (reason)
+			return reason;
 		if (uow->count >=
 		    READ_ONCE(run->conn->qmgr->attrs.max_uncommitted_msgs))
 			return MQRC_SYNCPOINT_LIMIT_REACHED;

@@ -2,30 +2,10 @@
 /*
  * KMQ_IOC_PUT_ROOM: whether puts that are made later would be refused now.
  */
-#include <linux/limits.h>
 #include "calls/call.h"
-#include "calls/route.h"
+#include "calls/put.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
-
-/* What would refuse any put in the unit of work but a full queue. */
-static u32 kmq_put_room_check(const struct kmq_handle *handle)
-{
-	const struct kmq_queue *queue = handle->queue;
-
-	if (READ_ONCE(queue->deleted))
-		return MQRC_Q_DELETED;
-	if (handle->generation != kmq_handle_generation(handle))
-		return MQRC_OBJECT_CHANGED;
-	if (!(handle->may & KMQ_MAY_PUT))
-		return MQRC_NOT_OPEN_FOR_OUTPUT;
-	if (READ_ONCE(queue->attrs.inhibit_put) ||
-	    READ_ONCE(handle->named->attrs.inhibit_put))
-		return MQRC_PUT_INHIBITED;
-	if (handle->conn->uow.doomed)
-		return MQRC_BACKED_OUT;
-	return MQRC_NONE;
-}
 
 /* The limits may be lowered below what is there. */
 static u32 kmq_room_left(u32 limit, u32 used)
@@ -66,14 +46,12 @@ int kmq_call_put_room(struct kmq_handle *handle, struct kmq_put_room *cmd)
 		kmq_call_end(handle->conn);
 		return -ENOTCONN;
 	}
-	reason = kmq_put_room_check(handle);
+	reason = kmq_put_check_any(handle);
 	cmd->out_msgs = kmq_put_room_msgs(handle);
 	kmq_call_end(handle->conn);
 	if (reason)
 		return kmq_fail(cmd, reason);
-	cmd->out_max_length =
-		min(READ_ONCE(handle->queue->attrs.max_msg_length),
-		    READ_ONCE(qmgr->attrs.max_msg_length));
+	cmd->out_max_length = kmq_put_max_length(qmgr, handle->queue);
 	cmd->out_first_id = kmq_qmgr_new_numbers(qmgr, cmd->ids);
 	return kmq_ok(cmd);
 }

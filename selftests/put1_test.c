@@ -100,6 +100,22 @@ TEST_F(q, failures)
 	EXPECT_STREQ("A ", taken(self->d, Q));
 }
 
+/* P-ONE-1, P-RES-1: each one goes by the definitions as they are now */
+TEST_F(q, definitions_change)
+{
+	ASSERT_STREQ("OK", define("KT.B", ""));
+	ASSERT_STREQ("OK", define("KT.A", "alias target=" Q));
+	EXPECT_STREQ("OK", put1(self->c, "KT.A", "A", 0, 0));
+	EXPECT_STREQ("OK", put1(self->c, "KT.A", "B", 0, 0));
+	ASSERT_STREQ("OK", alter("KT.A", "alias target=KT.B"));
+	EXPECT_STREQ("OK", put1(self->c, "KT.A", "C", 0, 0));
+	ASSERT_STREQ("OK", alter("KT.A", "alias put=1"));
+	EXPECT_STREQ("OK", put1(self->c, "KT.B", "D", 0, 0));
+	EXPECT_STREQ("F2051", put1(self->c, "KT.A", "X", 0, 0));
+	EXPECT_STREQ("A B ", taken(self->d, Q));
+	EXPECT_STREQ("C D ", taken(self->d, "KT.B"));
+}
+
 /* A descriptor below @before of the node of @q, -1 if there is none. */
 static int node_fd(const char *q, int before)
 {

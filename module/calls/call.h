@@ -15,6 +15,7 @@
 #include "engine/window.h"
 
 struct kmq_dest;
+struct kmq_names;
 struct kmq_object;
 struct kmq_qmgr;
 struct kmq_queue;
@@ -71,7 +72,7 @@ struct kmq_open_call {
  * @may: what the handle, or the caller of MQPUT1, may do
  * @cmds: the commands, up to KMQ_PUT_RUN_MAX; generated identifiers are set in them
  * @items: room for their group fields
- * @plans: room for plans, KMQ_PUT_PLANS with a handle, else one
+ * @plans: the KMQ_PUT_PLANS plans of the handle, or of the connection
  * @user: where the first command came from, and where its answer goes
  * @stride: distance from there to the next one
  * @data: of a single put whose data does not come from user memory
@@ -262,6 +263,8 @@ int kmq_call_open(struct kmq_open_call *call);
 int kmq_call_close(struct kmq_handle *handle, struct kmq_close *cmd);
 u32 kmq_call_put(struct kmq_put_run *run, const struct kmq_put_io *io,
 		 u32 count);
+void kmq_call_put1(struct kmq_put_run *run, const struct kmq_put_io *io,
+		   const struct kmq_names *names);
 int kmq_call_put_room(struct kmq_handle *handle, struct kmq_put_room *cmd);
 int kmq_call_window(struct kmq_handle *handle, struct kmq_window_file *cmd);
 int kmq_call_signal_status(struct kmq_handle *handle,

@@ -81,7 +81,7 @@ struct kmq_uow_queue;
 			 KMQ_PUT_PASSED)
 
 /* put_check.c */
-int kmq_put_check_abi(const struct kmq_put *cmd, bool put1);
+int kmq_put_check_abi(const struct kmq_put *cmd);
 u32 kmq_put_check(struct kmq_put_run *run, u32 index,
 		  const struct kmq_md_ext *ext);
 u32 kmq_put_check_item(struct kmq_put_run *run, u32 index,

@@ -447,15 +447,13 @@ u32 kmq_put_check(struct kmq_put_run *run, u32 index,
 /**
  * kmq_put_check_abi - refuse what the interface does not define
  * @cmd: command
- * @put1: KMQ_IOC_PUT1
  *
  * Return: 0 or -EINVAL.
  */
-int kmq_put_check_abi(const struct kmq_put *cmd, bool put1)
+int kmq_put_check_abi(const struct kmq_put *cmd)
 {
 	if (cmd->flags & ~(KMQ_PUT_MDE | KMQ_PUT_MDE_BAD | KMQ_PUT_WANT_DEST) ||
-	    cmd->out_flags || cmd->present & ~KMQ_MD_ALL ||
-	    (!put1 && cmd->conn_fd))
+	    cmd->out_flags || cmd->present & ~KMQ_MD_ALL || cmd->conn_fd)
 		return -EINVAL;
 	if (cmd->flags & KMQ_PUT_MDE && cmd->length < KMQ_MDE_LENGTH)
 		return -EINVAL;

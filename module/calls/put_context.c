@@ -230,12 +230,10 @@ static struct kmq_reply *kmq_put_reply_share(const struct kmq_put_run *run,
 	struct kmq_reply *reply;
 	u32 i;
 
-	for (i = 0; run->handle && i < KMQ_PUT_PLANS; i++) {
+	for (i = 0; i < KMQ_PUT_PLANS; i++) {
 		reply = run->plans[i].reply;
-		if (kmq_put_reply_same(reply, ext, asks, defined)) {
-			refcount_inc(&reply->ref);
-			return reply;
-		}
+		if (kmq_put_reply_same(reply, ext, asks, defined))
+			return kmq_reply_get(reply);
 	}
 	reply = kmq_reply_alloc(ext->reply_q, ext->reply_qmgr);
 	if (!reply)

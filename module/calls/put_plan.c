@@ -128,14 +128,17 @@ void kmq_put_plan_md(const struct kmq_put_run *run, const struct kmq_md *given,
  * @run: the run
  * @index: which of its puts
  *
- * Of the context either both parts are compared or none is looked at.
+ * Of the context either both parts are compared or none is looked at. Only a handle
+ * keeps one that was given.
  */
 bool kmq_put_plan_lasts(const struct kmq_put_run *run, u32 index)
 {
 	const struct kmq_put *cmd = &run->cmds[index];
-	u32 context = cmd->present & ~(KMQ_MD_REPLY | KMQ_MD_GROUP);
+	u32 context = cmd->present & (KMQ_MD_CONTEXT | KMQ_MD_DATE);
 
-	return run->handle && !(run->plan->steps & KMQ_PUT_ONCE) &&
-	       context == (cmd->options & KMQ_PMO_SET ?
-			   KMQ_MD_CONTEXT | KMQ_MD_DATE : 0);
+	if (run->plan->steps & KMQ_PUT_ONCE)
+		return false;
+	if (cmd->options & KMQ_PMO_SET)
+		return run->handle && context == (KMQ_MD_CONTEXT | KMQ_MD_DATE);
+	return !context;
 }

@@ -72,20 +72,20 @@ static __always_inline bool kmq_put_plan_holds(const struct kmq_put_run *run,
 
 /**
  * kmq_put_plan_context - the context of messages whose plan was made before
- * @handle: handle
+ * @run: the run
  * @plan: the plan
  *
  * Return: the context, which the connection, the queue manager or the handle
  * keeps.
  */
 static __always_inline struct kmq_context_ref *
-kmq_put_plan_context(const struct kmq_handle *handle,
+kmq_put_plan_context(const struct kmq_put_run *run,
 		     const struct kmq_put_plan *plan)
 {
 	if (likely(!(plan->options & (KMQ_PMO_SET | MQPMO_NO_CONTEXT))))
-		return handle->conn->context;
-	return plan->options & KMQ_PMO_SET ? handle->given.ref :
-					     handle->conn->qmgr->no_context;
+		return run->conn->context;
+	return plan->options & KMQ_PMO_SET ? run->handle->given.ref :
+					     run->conn->qmgr->no_context;
 }
 
 /* All checks. Return: false if the put is over: run->reason or run->err. */
@@ -98,11 +98,11 @@ static noinline_for_stack bool kmq_put_plan_make(struct kmq_put_run *run,
 	struct kmq_md_ext ext kmq_uninit;
 
 	/* Leave the one used last alone: kinds of puts may take turns. */
-	if (run->handle && run->plan == plan)
+	if (run->plan == plan)
 		plan++;
 	plan->valid = false;
 	run->plan = plan;
-	run->err = kmq_put_check_abi(cmd, !run->handle) ?:
+	run->err = kmq_put_check_abi(cmd) ?:
 		   io->parts(run, index, kmq_put_reads(cmd), &ext) ?:
 		   io->context(run, index);
 	if (run->err)
@@ -121,8 +121,6 @@ static __always_inline bool kmq_put_plan_find(struct kmq_put_run *run,
 {
 	struct kmq_put_plan *plan = run->plan;
 
-	if (unlikely(!run->handle))
-		return false;
 	if (unlikely(!kmq_put_plan_holds(run, plan) ||
 		     !kmq_put_fits_plan(run, io, index, plan))) {
 		plan = run->plans + (plan == run->plans);
@@ -131,7 +129,7 @@ static __always_inline bool kmq_put_plan_find(struct kmq_put_run *run,
 			return false;
 		run->plan = plan;
 	}
-	run->context = kmq_put_plan_context(run->handle, plan);
+	run->context = kmq_put_plan_context(run, plan);
 	return true;
 }
 
@@ -398,8 +396,22 @@ out:
 	return done;
 }
 
+/* Begin the call. Return: false if none can be made, @run->reason says why. */
+static __always_inline bool kmq_put_enter(struct kmq_put_run *run)
+{
+	run->err = 0;
+	run->no_dest = MQRC_NONE;
+	run->woken_count = 0;
+	run->failed = false;
+	run->own_context = false;
+	run->watched = false;
+	run->dest = NULL;
+	run->reason = kmq_call_begin(run->conn);
+	return !run->reason;
+}
+
 /**
- * kmq_put_all - carry out puts
+ * kmq_put_all - carry out puts through a handle
  * @run: the puts, in order
  * @io: their memory
  * @count: how many; a constant 1 makes for a straight way through
@@ -414,32 +426,20 @@ static __always_inline u32 kmq_put_all(struct kmq_put_run *run,
 				       const struct kmq_put_io *io, u32 count)
 {
 	struct kmq_handle *handle = run->handle;
-	u32 reason, done = 0;
+	u32 done = 0;
 
-	run->err = 0;
-	run->reason = MQRC_NONE;
-	run->no_dest = MQRC_NONE;
-	run->woken_count = 0;
-	run->failed = false;
-	run->own_context = false;
-	run->watched = false;
-	run->dest = NULL;
-	reason = kmq_call_begin(run->conn);
-	if (unlikely(reason)) {
-		run->reason = reason;
+	if (unlikely(!kmq_put_enter(run)))
 		return kmq_put_fail(run, io, 0);
-	}
-	if (unlikely(handle && handle->closed)) {
+	if (unlikely(handle->closed)) {
 		run->err = -ENOTCONN;
 	} else {
-		run->plan = handle ? handle->put_plan : run->plans;
+		run->plan = handle->put_plan;
 		do {
 			done += kmq_put_some(run, io, done,
 					     __builtin_constant_p(count) ?
 					     count : count - done);
 		} while (done < count && !run->err && !run->failed);
-		if (handle)
-			handle->put_plan = run->plan;
+		handle->put_plan = run->plan;
 	}
 	kmq_call_end(run->conn);
 	return done;

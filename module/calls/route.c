@@ -15,10 +15,14 @@
 #define KMQ_OO_GET	(MQOO_INPUT_AS_Q_DEF | MQOO_INPUT_SHARED | \
 			 MQOO_INPUT_EXCLUSIVE | MQOO_BROWSE)
 
-/* Do the names say no more than the node does? */
-static bool kmq_route_is_node(const struct kmq_conn *conn,
-			      const struct kmq_queue *node,
-			      const struct kmq_names *names)
+/**
+ * kmq_route_is_node - do the names say no more than the node does
+ * @conn: connection
+ * @node: definition whose node was opened
+ * @names: what the program calls it
+ */
+bool kmq_route_is_node(const struct kmq_conn *conn, const struct kmq_queue *node,
+		       const struct kmq_names *names)
 {
 	if (node->qmgr != conn->qmgr)
 		return false;

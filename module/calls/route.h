@@ -46,6 +46,8 @@ struct kmq_route {
 u32 kmq_route_find(struct kmq_conn *conn, struct kmq_queue *node,
 		   const struct kmq_names *names, u32 options,
 		   struct kmq_route *route);
+bool kmq_route_is_node(const struct kmq_conn *conn, const struct kmq_queue *node,
+		       const struct kmq_names *names);
 bool kmq_route_is_plain(const struct kmq_route *route,
 			const struct kmq_conn *conn);
 bool kmq_route_is_away(const struct kmq_route *route,

@@ -464,6 +464,9 @@ static void kmq_conn_release(struct kref *ref)
 		mutex_unlock(&conn->qmgr->conns_lock);
 	}
 	kmq_uow_release(&conn->uow);
+	kmq_put_plans_release(conn->put1.plans);
+	if (conn->put1.queue)
+		kmq_queue_put(conn->put1.queue);
 	if (conn->context)
 		kmq_context_put(conn->context);
 	put_pid(conn->thread);

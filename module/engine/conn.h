@@ -84,6 +84,7 @@ struct pid;
  *	under RCU, see kmq_conn_break()
  * @wait_lock: guards @began and @holds
  * @id: ConnectionId
+ * @put1: what MQPUT1 remembers, guarded by @call
  */
 struct kmq_conn {
 	struct mutex call;	/* see DOC: Locks in queue.h */
@@ -117,6 +118,7 @@ struct kmq_conn {
 	u16 holds;
 	wait_queue_head_t poll;
 	u8 id[KMQ_ID_LEN];
+	struct kmq_put1_cache put1;
 };
 
 struct kmq_conn *kmq_conn_alloc(struct kmq_qmgr *qmgr);

@@ -280,15 +280,6 @@ void kmq_handle_leave_queue(struct kmq_handle *handle)
 		queue->qmgr->trigger(queue);
 }
 
-static void kmq_handle_free_plans(struct kmq_handle *handle)
-{
-	u32 i;
-
-	for (i = 0; i < KMQ_PUT_PLANS; i++)
-		if (handle->put_plans[i].reply)
-			kmq_reply_put(handle->put_plans[i].reply);
-}
-
 /**
  * kmq_handle_close - end a handle (O-CLOSE-6, G-CLO-1)
  * @handle: handle; its connection's call lock is held. Nothing happens if it has
@@ -316,7 +307,7 @@ void kmq_handle_free(struct kmq_handle *handle)
 	kmq_window_free(handle->window);
 	if (handle->saved_context)
 		kmq_context_put(handle->saved_context);
-	kmq_handle_free_plans(handle);
+	kmq_put_plans_release(handle->put_plans);
 	if (handle->given.ref)
 		kmq_context_put(handle->given.ref);
 	if (handle->route)

@@ -4,9 +4,9 @@
 
 #include <linux/types.h>
 #include <linux/kmq.h>
+#include "engine/msg.h"
 
 struct kmq_qmgr;
-struct kmq_reply;
 
 /**
  * struct kmq_put_plan - what the checks of a put came to
@@ -64,5 +64,33 @@ struct kmq_put_plan {
 
 /* As many kinds of puts may take turns. */
 #define KMQ_PUT_PLANS	2
+
+/**
+ * struct kmq_put1_cache - what the last MQPUT1 of a connection came to
+ * @queue: local queue that it led to, referenced; NULL: nothing is remembered
+ * @named: kmq_queue.uid of the definition that was named
+ * @may: what the caller was allowed to do
+ * @changes: kmq_qmgr.changes from before the name was resolved
+ * @plans: plans, as a handle has them
+ * @last: which of them was used last
+ */
+struct kmq_put1_cache {
+	struct kmq_queue *queue;
+	u32 named;
+	u32 may;
+	u32 changes;
+	u32 last;
+	struct kmq_put_plan plans[KMQ_PUT_PLANS];
+};
+
+/* Give back what KMQ_PUT_PLANS plans refer to. */
+static inline void kmq_put_plans_release(struct kmq_put_plan *plans)
+{
+	u32 i;
+
+	for (i = 0; i < KMQ_PUT_PLANS; i++)
+		if (plans[i].reply)
+			kmq_reply_put(plans[i].reply);
+}
 
 #endif /* KMQ_PUT_PLAN_H */

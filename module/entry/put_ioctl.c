@@ -53,25 +53,42 @@ static bool kmq_put_is_putter(const struct kmq_reply *reply)
 	return !reply->putter || reply->putter == current_cred();
 }
 
-static noinline bool kmq_put_user_parts_match(const struct kmq_put_run *run,
-					      u32 index,
-					      const struct kmq_put_plan *plan)
+static noinline bool kmq_put_context_matches(const struct kmq_given_context *given,
+					     const struct kmq_put *cmd)
 {
-	const struct kmq_put *cmd = &run->cmds[index];
-	const struct kmq_given_context *given = &run->handle->given;
-
 	BUILD_BUG_ON(offsetof(struct kmq_given_context, c) -
 		     offsetof(struct kmq_given_context, date) !=
 		     offsetof(struct kmq_md_ext, context) - KMQ_CONTEXT_PARTS);
-	if (plan->present & KMQ_MD_REPLY &&
-	    !(kmq_words_match_user(plan->given_reply, kmq_put_reply_of(cmd),
-				   sizeof(plan->given_reply)) &&
-	      kmq_put_is_putter(plan->reply)))
+	return given->options == (cmd->options & KMQ_PMO_SET) &&
+	       kmq_words_match_user(given->date, kmq_put_context_of(cmd),
+				    KMQ_CONTEXT_PARTS_SIZE);
+}
+
+static noinline bool kmq_put_reply_matches(const struct kmq_put_plan *plan,
+					   const struct kmq_put *cmd)
+{
+	return kmq_words_match_user(plan->given_reply, kmq_put_reply_of(cmd),
+				    sizeof(plan->given_reply)) &&
+	       kmq_put_is_putter(plan->reply);
+}
+
+static __always_inline bool
+kmq_put_user_parts_match(const struct kmq_put_run *run, u32 index,
+			 const struct kmq_put_plan *plan)
+{
+	const struct kmq_put *cmd = &run->cmds[index];
+
+	if (plan->present & KMQ_MD_REPLY && !kmq_put_reply_matches(plan, cmd))
 		return false;
 	return !(plan->present & KMQ_MD_CONTEXT) ||
-	       (given->options == (plan->options & KMQ_PMO_SET) &&
-		kmq_words_match_user(given->date, kmq_put_context_of(cmd),
-				     KMQ_CONTEXT_PARTS_SIZE));
+	       kmq_put_context_matches(&run->handle->given, cmd);
+}
+
+/* Give back what kmq_put_user_context() has held. */
+static __always_inline void kmq_put_user_end(struct kmq_put_run *run)
+{
+	if (unlikely(run->context_file))
+		fput(run->context_file);
 }
 
 /* The file is held until the next one, or the end of the run. */
@@ -86,8 +103,7 @@ static int kmq_put_user_context(struct kmq_put_run *run, u32 index)
 	file = kmq_queue_file_get(cmd->context_fd);
 	if (IS_ERR(file))
 		return PTR_ERR(file);
-	if (run->context_file)
-		fput(run->context_file);
+	kmq_put_user_end(run);
 	run->context_file = file;
 	run->context_handle = kmq_bound_handle(file);
 	return 0;
@@ -250,12 +266,6 @@ static const struct kmq_put_io kmq_put_user_io = {
 	.refuse = kmq_put_user_refuse,
 };
 
-/* Out of the way of puts that pass no context on. */
-static noinline void kmq_put_file_end(struct kmq_put_run *run)
-{
-	fput(run->context_file);
-}
-
 /* Return: as kmq_put_all(). */
 static __always_inline u32 kmq_put_user(struct kmq_put_run *run, u32 count)
 {
@@ -263,8 +273,7 @@ static __always_inline u32 kmq_put_user(struct kmq_put_run *run, u32 count)
 
 	run->context_file = NULL;
 	done = kmq_put_all(run, &kmq_put_user_io, count);
-	if (unlikely(run->context_file))
-		kmq_put_file_end(run);
+	kmq_put_user_end(run);
 	return done;
 }
 
@@ -273,8 +282,7 @@ static noinline int kmq_put_user_one(struct kmq_put_run *run)
 {
 	run->context_file = NULL;
 	kmq_call_put(run, &kmq_put_user_io, 1);
-	if (run->context_file)
-		fput(run->context_file);
+	kmq_put_user_end(run);
 	return run->err;
 }
 
@@ -328,7 +336,7 @@ int kmq_file_put_cmd(struct file *file, union kmq_command *cmd)
 	struct kmq_put_run run kmq_uninit;
 
 	if (!handle)
-		return kmq_put_check_abi(&cmd->put, false) ?: -ENOTCONN;
+		return kmq_put_check_abi(&cmd->put) ?: -ENOTCONN;
 	request->published = true;
 	kmq_put_run_of_one(&run, handle, &cmd->put, &item, request->user);
 	return kmq_put_user_one(&run);
@@ -366,35 +374,6 @@ u32 kmq_vec_put_run(struct kmq_handle *handle, struct kmq_vec_puts *room,
 
 /* --- MQPUT1 -------------------------------------------------------------------- */
 
-/* Find out where it goes, anew each time as nothing stays open, and put it. */
-static int kmq_put1_routed(struct kmq_put_run *run, const struct kmq_names *names)
-{
-	struct kmq_put_plan plan kmq_uninit;
-	struct kmq_put_item item kmq_uninit;
-	struct kmq_route route;
-	u32 reason;
-
-	run->items = &item;
-	run->plans = &plan;
-	plan.valid = false;
-	plan.reply = NULL;
-	/* P-ONE-3 */
-	reason = kmq_route_find(run->conn, run->named, names,
-				MQOO_OUTPUT | MQOO_BIND_NOT_FIXED, &route);
-	if (reason) {
-		run->err = kmq_put_user_refuse(run, 0, reason);
-	} else {
-		if (!kmq_route_is_plain(&route, run->conn))
-			run->route = &route;
-		run->queue = route.dest.queue;
-		kmq_put_user_one(run);
-	}
-	kmq_route_release(&route);
-	if (plan.reply)
-		kmq_reply_put(plan.reply);
-	return run->err;
-}
-
 static int kmq_put1_run(struct file *file, struct kmq_put_run *run)
 {
 	static const u8 blank[KMQ_NAME_LEN] = " ";
@@ -413,7 +392,10 @@ static int kmq_put1_run(struct file *file, struct kmq_put_run *run)
 	} else if (run->conn->qmgr != run->named->qmgr) {
 		return -EXDEV;
 	}
-	return kmq_put1_routed(run, &names);
+	run->context_file = NULL;
+	kmq_call_put1(run, &kmq_put_user_io, &names);
+	kmq_put_user_end(run);
+	return run->err;
 }
 
 /*
@@ -433,12 +415,16 @@ int kmq_queue_put1(struct file *file, union kmq_command *cmd)
 	struct kmq_request *request = kmq_request_of(cmd);
 	struct kmq_put *put = &cmd->put;
 	struct kmq_put_run run kmq_uninit;
+	struct kmq_put_item item kmq_uninit;
+	int err, conn_fd = put->conn_fd;
 	struct file *conn_file;
-	int err = kmq_put_check_abi(put, true);
 
+	/* For the rest it is a put like any other. */
+	put->conn_fd = 0;
+	err = kmq_put_check_abi(put);
 	if (err)
 		return err;
-	run.conn = kmq_conn_from_fd(put->conn_fd, &conn_file);
+	run.conn = kmq_conn_from_fd(conn_fd, &conn_file);
 	if (IS_ERR(run.conn))
 		return PTR_ERR(run.conn);
 	run.may = 0;
@@ -446,8 +432,7 @@ int kmq_queue_put1(struct file *file, union kmq_command *cmd)
 		run.may |= KMQ_MAY_PUT;
 	if (put->options & KMQ_PMO_SET && kmq_file_is_owner(file))
 		run.may |= KMQ_MAY_SET_ALL;
-	run.handle = NULL;
-	run.route = NULL;
+	run.items = &item;
 	run.cmds = put;
 	run.user = request->user;
 	run.stride = 0;

@@ -188,7 +188,7 @@ static bool is_stale(MQLONG reason)
 
 static MQLONG put_once(struct kmq_put1 *p, PMQLONG reason)
 {
-	struct kmq_put1_file *f = find(p->conn, p->queue, p->qmgr);
+	struct kmq_put1_file *f = p->file;
 
 	if (!f)
 		f = open_file(p->conn, p->od, p->queue, p->qmgr, reason);
@@ -215,13 +215,14 @@ static void prepare(struct kmq_put1 *p)
 
 static MQLONG put_message(struct kmq_put1 *p, PMQLONG reason)
 {
-	bool kept = find(p->conn, p->queue, p->qmgr);
+	bool kept = p->file;
 	MQLONG comp_code;
 
 	prepare(p);
 	comp_code = put_once(p, reason);
 	if (comp_code == MQCC_FAILED && kept && is_stale(*reason)) {
 		forget(p->file);
+		p->file = NULL;
 		prepare(p);
 		comp_code = put_once(p, reason);
 	}
@@ -294,11 +295,16 @@ static MQLONG put_as_other(struct kmq_put1 *p, PMQLONG reason)
 
 MQLONG kmq_put1_run(struct kmq_put1 *p, PMQLONG reason)
 {
-	MQLONG unresolved = kmq_od_resolve(p->conn, p->od);
+	MQLONG unresolved = MQRC_NONE;
 	MQLONG comp_code;
 
-	p->file = NULL;
+	kmq_name_pad(p->queue, p->od->ObjectName, sizeof(p->queue));
+	kmq_name_pad(p->qmgr, p->od->ObjectQMgrName, sizeof(p->qmgr));
+	p->file = find(p->conn, p->queue, p->qmgr);
 	p->remote = false;
+	/* The name of a queue whose file is kept has been found valid. */
+	if (!p->file || p->od->ObjectType != MQOT_Q)
+		unresolved = kmq_od_resolve(p->conn, p->od);
 	if (!unresolved && p->od->ObjectType != MQOT_Q)
 		unresolved = MQRC_OPTION_NOT_VALID_FOR_TYPE;
 	if (!unresolved && kmq_od_selects(p->od))
@@ -313,8 +319,6 @@ MQLONG kmq_put1_run(struct kmq_put1 *p, PMQLONG reason)
 		*reason = early_reason(p);
 		return *reason ? MQCC_FAILED : put_as_other(p, reason);
 	}
-	kmq_name_pad(p->queue, p->od->ObjectName, sizeof(p->queue));
-	kmq_name_pad(p->qmgr, p->od->ObjectQMgrName, sizeof(p->qmgr));
 	comp_code = put_message(p, reason);
 	if (comp_code != MQCC_FAILED)
 		put_done(p);
@@ -353,14 +357,16 @@ KMQ_API void MQENTRY MQPUT1(MQHCONN Hconn, PMQVOID pObjDesc, PMQVOID pMsgDesc,
 			    PMQVOID pBuffer, PMQLONG pCompCode,
 			    PMQLONG pReason)
 {
-	struct kmq_put1 p = {
-		.od = pObjDesc,
-		.md = pMsgDesc,
-		.pmo = pPutMsgOpts,
-		.length = BufferLength,
-		.buffer = pBuffer,
-	};
+	struct kmq_put1 p;
 
+	/* The rest is large, and is filled before it is read. */
+	p.od = pObjDesc;
+	p.md = pMsgDesc;
+	p.pmo = pPutMsgOpts;
+	p.length = BufferLength;
+	p.buffer = pBuffer;
+	p.records = NULL;
+	p.index = 0;
 	*pCompCode = MQCC_FAILED;
 	p.conn = kmq_conn_enter(Hconn, pReason);
 	if (!p.conn)

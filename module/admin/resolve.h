@@ -41,7 +41,7 @@ struct kmq_dest {
 	u32 path_length;
 	struct kmq_queue *queue;
 	bool remote;
-	u8 q[KMQ_NAME_LEN];
+	u8 q[KMQ_NAME_LEN] __aligned(8);
 	u8 qmgr[KMQ_NAME_LEN];
 };
 

@@ -138,22 +138,19 @@ static __always_inline bool kmq_words_match_user(const void *words,
 {
 	const u64 __user *in = user;
 	const u64 *want = words;
-	size_t n = size / sizeof(u64);
-	u64 differ = 0, have[4];
+	size_t i;
+	u64 have;
 
 	if (!user_read_access_begin(user, size))
 		return false;
-	for (; n >= 4; n -= 4, in += 4, want += 4) {
-		kmq_get_words(have, in, fault);
-		differ |= (have[0] ^ want[0]) | (have[1] ^ want[1]) |
-			  (have[2] ^ want[2]) | (have[3] ^ want[3]);
-	}
-	for (; n; n--, in++, want++) {
-		unsafe_get_user(have[0], in, fault);
-		differ |= have[0] ^ *want;
+#pragma GCC unroll 32
+	for (i = 0; i < size / sizeof(u64); i++) {
+		unsafe_get_user(have, in + i, fault);
+		if (unlikely(have != want[i]))
+			goto fault;
 	}
 	user_read_access_end();
-	return !differ;
+	return true;
 
 fault:
 	user_read_access_end();

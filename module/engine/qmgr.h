@@ -73,7 +73,7 @@ struct kmq_qmgr {
 	u64 epoch;
 	atomic64_t next_id;
 	u8 id_name[12];
-	u8 name[KMQ_NAME_LEN];
+	u8 name[KMQ_NAME_LEN] __aligned(8);
 	struct kmq_tree conns;
 	struct mutex conns_lock;	/* guards conns */
 	struct list_head link;

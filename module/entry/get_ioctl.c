@@ -34,8 +34,7 @@ static noinline int kmq_get_user_copy(const struct kmq_get_run *run)
 	return kmq_get_copy(run, &to);
 }
 
-/* Parts of the descriptor of a message. Return: 0 or -EFAULT. */
-static noinline int kmq_get_user_parts(struct kmq_get_run *run,
+static noinline int kmq_get_rare_parts(struct kmq_get_run *run,
 				       struct kmq_md_ext __user *ext,
 				       const struct kmq_msg *msg, u32 parts)
 {
@@ -47,9 +46,6 @@ static noinline int kmq_get_user_parts(struct kmq_get_run *run,
 				      offsetof(struct kmq_md_ext, reply_q)))
 			return -EFAULT;
 	}
-	if (parts & KMQ_MD_REPLY &&
-	    kmq_words_to_user(ext->reply_q, msg->reply->q, 2 * KMQ_NAME_LEN))
-		return -EFAULT;
 	if (parts & KMQ_MD_DATE &&
 	    (kmq_words_to_user(ext->put_date, context->date, sizeof(u64)) ||
 	     kmq_words_to_user(ext->put_time, context->time, sizeof(u64))))
@@ -58,6 +54,17 @@ static noinline int kmq_get_user_parts(struct kmq_get_run *run,
 		return kmq_words_to_user(&ext->context, &context->c,
 					 sizeof(context->c));
 	return 0;
+}
+
+/* Parts of the descriptor of a message. Return: 0 or -EFAULT. */
+static __always_inline int kmq_get_user_parts(struct kmq_get_run *run,
+					      struct kmq_md_ext __user *ext,
+					      const struct kmq_msg *msg, u32 parts)
+{
+	if (parts & KMQ_MD_REPLY &&
+	    kmq_words_to_user(ext->reply_q, msg->reply->q, 2 * KMQ_NAME_LEN))
+		return -EFAULT;
+	return parts & ~KMQ_MD_REPLY ? kmq_get_rare_parts(run, ext, msg, parts) : 0;
 }
 
 /* The output of one get, straight from its message. Return: 0 or -EFAULT. */

@@ -164,7 +164,7 @@ static int kmq_put_dest_out(const struct kmq_put_run *run,
 	const struct kmq_dest *dest = run->dest;
 	const u8 *q = run->queue->name;
 	const u8 *qmgr = run->queue->qmgr->name;
-	struct kmq_md_ext ext kmq_uninit;
+	struct kmq_md_ext __user *ext = u64_to_user_ptr(cmd->ext);
 
 	if (dest && (dest->remote || run->queue->qmgr != run->conn->qmgr))
 		*flags |= KMQ_PUT_OUT_REMOTE;
@@ -172,9 +172,25 @@ static int kmq_put_dest_out(const struct kmq_put_run *run,
 		q = dest->q;
 		qmgr = dest->qmgr;
 	}
-	memcpy(ext.dest_q, q, KMQ_NAME_LEN);
-	memcpy(ext.dest_qmgr, qmgr, KMQ_NAME_LEN);
-	return kmq_ext_copy_out(cmd->ext, &ext, KMQ_MD_DEST);
+	return kmq_words_to_user(ext->dest_q, q, KMQ_NAME_LEN) ?:
+	       kmq_words_to_user(ext->dest_qmgr, qmgr, KMQ_NAME_LEN);
+}
+
+static noinline int kmq_put_rare_parts_out(const struct kmq_put_run *run,
+					   u32 index, u32 parts, u32 *flags)
+{
+	const struct kmq_put *cmd = &run->cmds[index];
+	int err = 0;
+
+	if (parts & KMQ_MD_DEST)
+		err = kmq_put_dest_out(run, cmd, flags);
+	if (!cmd->ext)
+		return -EFAULT;
+	if (!err && parts & KMQ_MD_GROUP)
+		err = kmq_put_group_out(cmd, &run->items[index]);
+	if (!err && parts & KMQ_MD_CONTEXT)
+		err = kmq_put_context_out(run, cmd);
+	return err;
 }
 
 /*
@@ -182,23 +198,19 @@ static int kmq_put_dest_out(const struct kmq_put_run *run,
  * be written is left out rather than reported as a call that had no effect. Return:
  * those that were written.
  */
-static noinline u32 kmq_put_parts_out(const struct kmq_put_run *run, u32 index,
-				      u32 parts, u32 *flags)
+static __always_inline u32 kmq_put_parts_out(const struct kmq_put_run *run,
+					     u32 index, u32 parts, u32 *flags)
 {
 	const struct kmq_put *cmd = &run->cmds[index];
-	const struct kmq_reply *reply = run->plan->reply;
-	int err = cmd->ext ? 0 : -EFAULT;
 
-	if (!err && parts & KMQ_MD_GROUP)
-		err = kmq_put_group_out(cmd, &run->items[index]);
-	if (!err && parts & KMQ_MD_REPLY)
-		err = kmq_words_to_user(kmq_put_reply_of(cmd), reply->q,
-					2 * KMQ_NAME_LEN);
-	if (!err && parts & KMQ_MD_CONTEXT)
-		err = kmq_put_context_out(run, cmd);
-	if (parts & KMQ_MD_DEST)
-		err = kmq_put_dest_out(run, cmd, flags) ?: err;
-	return err ? 0 : parts;
+	if (parts & ~KMQ_MD_REPLY &&
+	    kmq_put_rare_parts_out(run, index, parts, flags))
+		return 0;
+	if (parts & KMQ_MD_REPLY &&
+	    kmq_words_to_user(kmq_put_reply_of(cmd), run->plan->reply->q,
+			      2 * KMQ_NAME_LEN))
+		return 0;
+	return parts;
 }
 
 /* P-CHK-2 */
@@ -221,8 +233,7 @@ static __always_inline int kmq_put_user_answer(const struct kmq_put_run *run,
 		parts = run->plan->out_present;
 		if (steps & KMQ_PUT_ORDERED && run->items[index].has_id)
 			parts |= KMQ_MD_GROUP;
-		if (parts)
-			parts = kmq_put_parts_out(run, index, parts, &flags);
+		parts = kmq_put_parts_out(run, index, parts, &flags);
 	}
 	if (!user_write_access_begin(user, sizeof(*user)))
 		return -EFAULT;

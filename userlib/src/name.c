@@ -40,6 +40,14 @@ bool kmq_name_equal(const char *a, const char *b, size_t size)
 	return n == kmq_name_length(b, size) && !memcmp(a, b, n);
 }
 
+bool kmq_name_is_padded(const char *padded, const char *field)
+{
+	char name[KMQ_NAME_LEN];
+
+	kmq_name_pad(name, field, sizeof(name));
+	return !memcmp(name, padded, sizeof(name));
+}
+
 bool kmq_name_is_valid(const char *field)
 {
 	static const char valid[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZ"

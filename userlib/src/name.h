@@ -27,6 +27,9 @@ KMQ_INLINE bool kmq_name_is_blank(const char *field, size_t size)
 /* The same name, however padded. */
 bool kmq_name_equal(const char *a, const char *b, size_t size);
 
+/* Is @padded what kmq_name_pad() makes of @field? Both are of 48 characters. */
+bool kmq_name_is_padded(const char *padded, const char *field);
+
 /* A name the MQI allows (O-NAME-1): not blank, right characters. */
 bool kmq_name_is_valid(const char *field);
 

@@ -21,7 +21,7 @@ KMQ_SECOND_NAME(MQPUT);
 #define PASS	(MQPMO_PASS_IDENTITY_CONTEXT | MQPMO_PASS_ALL_CONTEXT)
 #define SET	(MQPMO_SET_IDENTITY_CONTEXT | MQPMO_SET_ALL_CONTEXT)
 
-KMQ_SLOW void prepare_reply(struct kmq_put_call *call, const MQMD *md)
+KMQ_INLINE void prepare_reply(struct kmq_put_call *call, const MQMD *md)
 {
 	memcpy(call->ext.reply_q, md->ReplyToQ, KMQ_NAME_LEN);
 	memcpy(call->ext.reply_qmgr, md->ReplyToQMgr, KMQ_NAME_LEN);
@@ -245,16 +245,21 @@ MQLONG kmq_put_run(struct kmq_put_call *call, int fd, unsigned long cmd,
 	return run(call, fd, cmd, reason);
 }
 
-/* Names that were replaced; one that was only read keeps its padding. */
-KMQ_SLOW void finish_reply(MQMD *md, const struct kmq_md_ext *ext)
+/* A name that was replaced; one that was only read keeps its padding. */
+KMQ_INLINE void finish_name(char *given, const void *stored)
 {
-	const char *q = (const char *)ext->reply_q;
-	const char *qmgr = (const char *)ext->reply_qmgr;
+	const char *name = stored;
 
-	if (!kmq_name_equal(md->ReplyToQ, q, KMQ_NAME_LEN))
-		memcpy(md->ReplyToQ, q, KMQ_NAME_LEN);
-	if (!kmq_name_equal(md->ReplyToQMgr, qmgr, KMQ_NAME_LEN))
-		memcpy(md->ReplyToQMgr, qmgr, KMQ_NAME_LEN);
+	if ((name[0] != given[0] && name[0] != ' ') ||
+	    (kmq_md_differ(given, name, KMQ_NAME_LEN) &&
+	     !kmq_name_is_padded(name, given)))
+		memcpy(given, name, KMQ_NAME_LEN);
+}
+
+KMQ_INLINE void finish_reply(MQMD *md, const struct kmq_md_ext *ext)
+{
+	finish_name(md->ReplyToQ, ext->reply_q);
+	finish_name(md->ReplyToQMgr, ext->reply_qmgr);
 }
 
 /* A context other than the default one, or part of it (P-CTX-8). */

@@ -83,10 +83,11 @@ static void kmq_device_release(struct device *dev)
 /* '!' becomes '/' in the node's path; '/' and '%' of a name are encoded. */
 static char *kmq_dev_encode(char *to, const u8 *name)
 {
-	size_t i, n = KMQ_NAME_LEN;
+	size_t i, n = 0;
 
-	while (n && name[n - 1] == ' ')
-		n--;
+	/* A valid name has blanks only at its end. */
+	while (n < KMQ_NAME_LEN && name[n] != ' ')
+		n++;
 	if ((n == 1 && name[0] == '.') ||
 	    (n == 2 && name[0] == '.' && name[1] == '.'))
 		return to + sprintf(to, n == 1 ? "%%2E" : "%%2E%%2E");

@@ -54,18 +54,13 @@ struct kmq_dlh {
 struct kmq_msg *kmq_emit_make(struct kmq_qmgr *qmgr, u32 length,
 			      const char *format)
 {
-	static const u8 blanks[KMQ_NAME_LEN] = {
-		[0 ... KMQ_NAME_LEN - 1] = ' '
-	};
 	struct kmq_msg *msg = kmq_msg_alloc(length, false);
 
 	if (IS_ERR(msg))
 		return NULL;
 	if (WARN_ON_ONCE(msg->inline_length < length))
 		goto free;
-	msg->reply = kmq_reply_alloc(blanks, qmgr->name);
-	if (!msg->reply)
-		goto free;
+	msg->reply = kmq_reply_get(qmgr->reply);
 	msg->context = kmq_context_get(qmgr->context);
 	msg->put_time = ktime_get_coarse_real_ns();
 	msg->persistent = false;

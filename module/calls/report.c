@@ -145,9 +145,6 @@ static int kmq_report_fill(struct kmq_qmgr *qmgr, struct kmq_msg *report,
 			   enum kmq_report_kind kind)
 {
 	const struct kmq_msg *origin = on->msgs[0];
-	static const u8 blanks[KMQ_NAME_LEN] = {
-		[0 ... KMQ_NAME_LEN - 1] = ' '
-	};
 
 	kmq_report_fill_md(qmgr, report, origin, kind);
 	report->msg_flags = on->msg_flags;
@@ -159,8 +156,8 @@ static int kmq_report_fill(struct kmq_qmgr *qmgr, struct kmq_msg *report,
 	}
 	kmq_report_copy_data(report, 0, on);
 	report->context = kmq_context_of_qmgr(qmgr->name, origin->context);
-	report->reply = kmq_reply_alloc(blanks, qmgr->name);
-	if (!report->context || !report->reply)
+	report->reply = kmq_reply_get(qmgr->reply);
+	if (!report->context)
 		return -ENOMEM;
 	kmq_report_pass_expiry(report, origin, kind);
 	return 0;

@@ -32,7 +32,7 @@ struct kmq_xmit {
 	struct kmq_qmgr *qmgr;
 	const struct kmq_dest *dest;
 	const struct kmq_md *md;
-	const struct kmq_context_ref *context;
+	struct kmq_context_ref *context;
 	const struct kmq_reply *reply;
 	u64 put_time;
 	u32 length;

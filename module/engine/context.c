@@ -167,21 +167,32 @@ struct kmq_context_ref *kmq_context_of_caller(void)
  * Return: the context with one reference, or NULL.
  */
 struct kmq_context_ref *kmq_context_of_qmgr(const u8 *name,
-					    const struct kmq_context_ref *from)
+					    struct kmq_context_ref *from)
 {
-	struct kmq_context_ref *ctx = kmq_context_copy(from);
+	/* Pairs with cmpxchg() below. */
+	struct kmq_context_ref *ctx = smp_load_acquire(&from->of_reports);
 
+	if (ctx && !memcmp(ctx->c.appl_name, name, sizeof(ctx->c.appl_name)))
+		return kmq_context_get(ctx);
+	ctx = kmq_context_copy(from);
 	if (!ctx)
 		return NULL;
 	kmq_context_clear_origin(&ctx->c);
 	ctx->c.appl_type = MQAT_QMGR;
 	memcpy(ctx->c.appl_name, name, sizeof(ctx->c.appl_name));
 	ctx->dated = false;
+	/* Not for a report on a report: that would make chains of any length. */
+	if (from->c.appl_type != MQAT_QMGR && !cmpxchg(&from->of_reports, NULL, ctx))
+		kmq_context_get(ctx);
 	return ctx;
 }
 
 void kmq_context_put(struct kmq_context_ref *ctx)
 {
-	if (refcount_dec_and_test(&ctx->ref))
+	while (ctx && refcount_dec_and_test(&ctx->ref)) {
+		struct kmq_context_ref *next = ctx->of_reports;
+
 		kfree(ctx);
+		ctx = next;
+	}
 }

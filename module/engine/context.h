@@ -12,6 +12,7 @@
  * @ref: connections, handles and messages that use it
  * @dated: the date is @date and @time and not the message's own put time
  * @id: number that is never used again while the module is loaded
+ * @of_reports: what kmq_context_of_qmgr() made of it, referenced, or NULL; set once
  * @c: identity and origin fields
  * @date: PutDate
  * @time: PutTime
@@ -20,6 +21,7 @@ struct kmq_context_ref {
 	refcount_t ref;
 	bool dated;
 	u64 id;
+	struct kmq_context_ref *of_reports;
 	struct kmq_context c;
 	u8 date[8];
 	u8 time[8];
@@ -52,7 +54,7 @@ struct kmq_context_ref *kmq_context_alloc(void);
 struct kmq_context_ref *kmq_context_of_caller(void);
 struct kmq_context_ref *kmq_context_copy(const struct kmq_context_ref *from);
 struct kmq_context_ref *kmq_context_of_qmgr(const u8 *name,
-					    const struct kmq_context_ref *from);
+					    struct kmq_context_ref *from);
 void kmq_context_clear_identity(struct kmq_context *c);
 void kmq_context_clear_origin(struct kmq_context *c);
 void kmq_context_put(struct kmq_context_ref *ctx);

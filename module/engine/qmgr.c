@@ -11,6 +11,7 @@
 #include "common/limits.h"
 #include "common/mqi.h"
 #include "engine/context.h"
+#include "engine/msg.h"
 #include "engine/object.h"
 #include "engine/qmgr.h"
 
@@ -61,6 +62,8 @@ static void kmq_qmgr_free(struct kmq_qmgr *qmgr)
 		kmq_context_put(qmgr->no_context);
 	if (qmgr->context)
 		kmq_context_put(qmgr->context);
+	if (qmgr->reply)
+		kmq_reply_put(qmgr->reply);
 	kfree(qmgr);
 }
 
@@ -73,12 +76,15 @@ static void kmq_qmgr_free(struct kmq_qmgr *qmgr)
 struct kmq_qmgr *kmq_qmgr_alloc(const u8 *name)
 {
 	struct kmq_qmgr *qmgr = kzalloc(sizeof(*qmgr), GFP_KERNEL);
+	u8 blanks[KMQ_NAME_LEN];
 
 	if (!qmgr)
 		return NULL;
 	qmgr->no_context = kmq_context_alloc();
 	qmgr->context = kmq_context_alloc();
-	if (!qmgr->no_context || !qmgr->context) {
+	memset(blanks, ' ', sizeof(blanks));
+	qmgr->reply = kmq_reply_alloc(blanks, name);
+	if (!qmgr->no_context || !qmgr->context || !qmgr->reply) {
 		kmq_qmgr_free(qmgr);
 		return NULL;
 	}

@@ -39,6 +39,7 @@ struct kmq_queue;
  *	likewise
  * @no_context: the context of messages put with MQPMO_NO_CONTEXT
  * @context: the context of messages it makes itself
+ * @reply: their reply-to names
  * @epoch: seconds in front of generated identifiers, so that they never repeat
  * @next_id: counter behind it
  * @id_name: first 12 characters of the name, for identifiers
@@ -70,6 +71,7 @@ struct kmq_qmgr {
 	void (*trigger)(struct kmq_queue *queue);
 	struct kmq_context_ref *no_context;
 	struct kmq_context_ref *context;
+	struct kmq_reply *reply;
 	u64 epoch;
 	atomic64_t next_id;
 	u8 id_name[12];

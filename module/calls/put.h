@@ -105,7 +105,6 @@ bool kmq_put_plan_lasts(const struct kmq_put_run *run, u32 index);
 int kmq_put_parts(struct kmq_put_run *run, u32 index, struct kmq_md_ext *ext);
 
 /* put_follow.c */
-u32 kmq_put_join(struct kmq_put_run *run, u32 index, u32 count);
 void kmq_put_follow_ordered(struct kmq_put_run *run, u32 first, u32 done);
 u32 kmq_put_place_with_effects(struct kmq_put_run *run, u32 index, u32 steps);
 void kmq_put_watched(struct kmq_put_run *run);

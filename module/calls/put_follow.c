@@ -18,32 +18,6 @@
 #include "engine/queue.h"
 
 /**
- * kmq_put_join - let puts take part in the unit of work
- * @run: the run, with its plan; gets the part of the unit
- * @index: the first put
- * @count: how many
- *
- * Return: how many the unit lets in; 0: @run->reason says why not even the first.
- */
-u32 kmq_put_join(struct kmq_put_run *run, u32 index, u32 count)
-{
-	struct kmq_conn *conn = run->conn;
-	struct kmq_unit *uow = &conn->uow;
-	u32 limit = READ_ONCE(conn->qmgr->attrs.max_uncommitted_msgs);
-
-	kmq_call_make_room(conn, count);
-	if (unlikely(uow->doomed || uow->count >= limit)) {
-		run->reason = kmq_put_check_state(run, index);
-		return 0;
-	}
-	run->part = kmq_uow_join(uow, run->queue);
-	if (run->part)
-		return min(count, limit - uow->count);
-	kmq_put_not_made(run, index, -ENOMEM);
-	return 0;
-}
-
-/**
  * kmq_put_follow_ordered - the handle goes on behind the messages that were put
  * @run: the run
  * @first: the first of them

@@ -315,6 +315,32 @@ static __always_inline u32 kmq_put_steps(struct kmq_put_run *run)
 	return steps;
 }
 
+/**
+ * kmq_put_join - let puts take part in the unit of work
+ * @run: the run, with its plan; gets the part of the unit
+ * @index: the first put
+ * @count: how many
+ *
+ * Return: how many the unit lets in; 0: @run->reason says why not even the first.
+ */
+static __always_inline u32 kmq_put_join(struct kmq_put_run *run, u32 index, u32 count)
+{
+	struct kmq_conn *conn = run->conn;
+	struct kmq_unit *uow = &conn->uow;
+	u32 limit = READ_ONCE(conn->qmgr->attrs.max_uncommitted_msgs);
+
+	kmq_call_make_room(conn, count);
+	if (unlikely(uow->doomed || uow->count >= limit)) {
+		run->reason = kmq_put_check_state(run, index);
+		return 0;
+	}
+	run->part = kmq_uow_join(uow, run->queue);
+	if (run->part)
+		return min(count, limit - uow->count);
+	kmq_put_not_made(run, index, -ENOMEM);
+	return 0;
+}
+
 /* Return: how many can be made together; 0: the first one is over. */
 static __always_inline u32 kmq_put_begin(struct kmq_put_run *run, u32 first,
 					 u32 count, const u32 steps)
@@ -370,7 +396,7 @@ static __always_inline u32 kmq_put_some(struct kmq_put_run *run,
 	if (unlikely(steps & KMQ_PUT_ORDERED) && !fresh &&
 	    !kmq_put_item_make(run, io, first))
 		goto out;
-	if (unlikely(steps))
+	if (unlikely(steps & ~(KMQ_PUT_NAMED | KMQ_PUT_TOLD)))
 		count = kmq_put_begin(run, first, count, steps);
 	if (likely(count))
 		count = kmq_put_make_all(run, io, first, count, one, steps);
@@ -380,7 +406,7 @@ static __always_inline u32 kmq_put_some(struct kmq_put_run *run,
 		       kmq_put_place(run, first, count, steps);
 	if (unlikely(run->watched))
 		kmq_put_watched(run);
-	if (unlikely(steps) && done)
+	if (unlikely(steps & (KMQ_PUT_PENDING | KMQ_PUT_ORDERED)) && done)
 		kmq_put_follow(run, first, done, steps);
 	if (likely(done))
 		kmq_put_answer(run, io, first, done, one, steps);

@@ -36,7 +36,7 @@ struct kmq_handle *kmq_handle_alloc(struct kmq_conn *conn,
 	handle->may = may;
 	handle->put_plan = handle->put_plans;
 	INIT_LIST_HEAD(&handle->conn_link);
-	INIT_LIST_HEAD(&handle->uow_link);
+	INIT_HLIST_NODE(&handle->uow_link);
 	INIT_LIST_HEAD(&handle->locked);
 	INIT_LIST_HEAD(&handle->marks);
 	return handle;

@@ -103,13 +103,12 @@ enum kmq_saved_state {
  * @conn_link: in kmq_conn.handles
  * @dropped_link: in kmq_conn.dropped once its file is gone
  * @queue_node: in kmq_queue.handles
- * @uow_link: in kmq_uow.handles while @in_uow
+ * @uow_link: in kmq_uow.handles while it is used in the open unit of work
  * @may: KMQ_MAY_*
  * @options: MQOO_* it was opened with
  * @number: its number at @queue, where later ones have greater ones
  * @closed: it has ended: set under the queue's lock, read there or under
  *	kmq_conn.call
- * @in_uow: used in the open unit of work; @uow_put and @uow_removed count
  * @put: group information of puts
  * @removed: group information of removing gets
  * @browsed: group information of browse gets
@@ -147,12 +146,11 @@ struct kmq_handle {
 	struct list_head conn_link;
 	struct llist_node dropped_link;
 	struct rb_node queue_node;
-	struct list_head uow_link;
+	struct hlist_node uow_link;
 	u32 may;
 	u32 options;
 	u64 number;
 	bool closed;
-	bool in_uow;
 	struct kmq_retained put;
 	struct kmq_retained removed;
 	struct kmq_retained browsed;

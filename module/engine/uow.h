@@ -64,7 +64,7 @@ struct kmq_unit {
 	u64 since;
 	struct list_head queues;
 	struct list_head deferred;
-	struct list_head handles;
+	struct hlist_head handles;
 	bool has_mark;
 	bool marked_is_last;
 	struct kmq_handle *marked_handle;
@@ -87,13 +87,10 @@ static inline void kmq_uow_open(struct kmq_unit *uow)
 	uow->open = true;
 }
 
-struct kmq_uow_queue *kmq_uow_join(struct kmq_unit *uow,
-				   struct kmq_queue *queue);
+struct kmq_uow_queue *__kmq_uow_join(struct kmq_unit *uow,
+				     struct kmq_queue *queue);
 struct kmq_uow_queue *kmq_uow_part(struct kmq_unit *uow,
 				   const struct kmq_queue *queue);
-void kmq_uow_part_free(struct kmq_unit *uow, struct kmq_uow_queue *part);
-void kmq_uow_use_put(struct kmq_unit *uow, struct kmq_handle *handle);
-void kmq_uow_use_removed(struct kmq_unit *uow, struct kmq_handle *handle);
 void kmq_uow_leave(struct kmq_handle *handle);
 void kmq_uow_commit(struct kmq_unit *uow);
 void kmq_uow_backout(struct kmq_unit *uow, bool keep_marked);
@@ -102,5 +99,68 @@ void kmq_uow_defer(struct kmq_unit *uow, struct kmq_unit *from, bool stays);
 void kmq_uow_doom(struct kmq_unit *uow);
 void kmq_uow_merge(struct kmq_unit *uow, struct kmq_unit *from);
 void kmq_uow_release(struct kmq_unit *uow);
+
+/**
+ * kmq_uow_join - get ready to put to or get from a queue in a unit of work
+ * @uow: unit of work
+ * @queue: queue
+ *
+ * Does not open the unit: the call may still fail.
+ *
+ * Return: the part for that queue, or NULL for want of memory.
+ */
+static inline struct kmq_uow_queue *kmq_uow_join(struct kmq_unit *uow,
+						 struct kmq_queue *queue)
+{
+	struct kmq_uow_queue *part =
+		list_first_entry_or_null(&uow->queues, struct kmq_uow_queue, link);
+
+	return part && part->queue == queue ? part : __kmq_uow_join(uow, queue);
+}
+
+static inline void kmq_uow_use(struct kmq_unit *uow, struct kmq_handle *handle)
+{
+	kmq_uow_open(uow);
+	if (hlist_unhashed(&handle->uow_link))
+		hlist_add_head(&handle->uow_link, &uow->handles);
+}
+
+/**
+ * kmq_uow_use_put - a handle puts in the unit of work
+ * @uow: unit of work, opened by this
+ * @handle: handle; its group information is that from before the put
+ *
+ * Keeps what a back-out will restore (U-GRP-2, U-GRP-4).
+ */
+static inline void kmq_uow_use_put(struct kmq_unit *uow, struct kmq_handle *handle)
+{
+	if (handle->uow_put_saved)
+		return;
+	kmq_uow_use(uow, handle);
+	handle->uow_put_saved = true;
+	handle->uow_put = handle->put;
+}
+
+/**
+ * kmq_uow_use_removed - a handle gets in the unit of work
+ * @uow: unit of work, opened by this
+ * @handle: handle; its group information is that from before the get
+ */
+static inline void kmq_uow_use_removed(struct kmq_unit *uow, struct kmq_handle *handle)
+{
+	if (handle->uow_removed_saved)
+		return;
+	kmq_uow_use(uow, handle);
+	handle->uow_removed_saved = true;
+	handle->uow_removed = handle->removed;
+}
+
+/* There is nothing to restore on a handle any more. */
+static inline void kmq_uow_forget_handle(struct kmq_handle *handle)
+{
+	hlist_del_init(&handle->uow_link);
+	handle->uow_put_saved = false;
+	handle->uow_removed_saved = false;
+}
 
 #endif /* KMQ_UOW_H */

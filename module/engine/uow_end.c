@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0
 /*
- * The end of a unit of work: commit and back-out.
+ * The end of a unit of work: commit, back-out, or its merging into another one.
  *
  * It takes one queue lock after the other, never two, so units over many queues
  * cannot block each other; on each queue all of it becomes visible in one step.
@@ -8,6 +8,7 @@
  */
 #include <linux/limits.h>
 #include <linux/sched.h>
+#include <linux/slab.h>
 #include "engine/handle.h"
 #include "engine/queue.h"
 #include "engine/uow.h"
@@ -15,26 +16,11 @@
 /* So many of the messages that a commit ends are kept for the next puts. */
 #define KMQ_UOW_SPARES	64
 
-/* The handles have nothing to do with the unit any more. */
-static void kmq_uow_forget_handles(struct kmq_unit *uow)
-{
-	while (!list_empty(&uow->handles)) {
-		struct kmq_handle *handle = list_first_entry(&uow->handles,
-							     struct kmq_handle,
-							     uow_link);
-
-		list_del_init(&handle->uow_link);
-		handle->in_uow = false;
-		handle->uow_put_saved = false;
-		handle->uow_removed_saved = false;
-	}
-}
-
 static void kmq_uow_restore_handles(struct kmq_unit *uow)
 {
 	struct kmq_handle *handle;
 
-	list_for_each_entry(handle, &uow->handles, uow_link) {
+	hlist_for_each_entry(handle, &uow->handles, uow_link) {
 		if (handle->uow_put_saved)
 			handle->put = handle->uow_put;
 		if (handle->uow_removed_saved)
@@ -44,9 +30,13 @@ static void kmq_uow_restore_handles(struct kmq_unit *uow)
 		uow->kept_handle->removed = uow->kept;
 }
 
-static void kmq_uow_end(struct kmq_unit *uow)
+static inline void kmq_uow_end(struct kmq_unit *uow)
 {
-	kmq_uow_forget_handles(uow);
+	struct kmq_handle *handle;
+	struct hlist_node *next;
+
+	hlist_for_each_entry_safe(handle, next, &uow->handles, uow_link)
+		kmq_uow_forget_handle(handle);
 	uow->open = false;
 	uow->doomed = false;
 	uow->count = 0;
@@ -58,13 +48,31 @@ static void kmq_uow_end(struct kmq_unit *uow)
 }
 
 /*
+ * No window refers to it, and nothing is pending in it. The queue keeps one empty
+ * part for the next unit.
+ */
+static __always_inline void kmq_uow_part_free(struct kmq_unit *uow,
+					      struct kmq_uow_queue *part)
+{
+	struct kmq_queue *queue = part->queue;
+
+	list_del(&part->link);
+	if (unlikely(!list_empty(&part->window_link)))
+		kmq_window_left(uow, part);
+	if (cmpxchg(&queue->spare_part, NULL, part))
+		kfree(part);
+	kmq_queue_put(queue);
+}
+
+/*
  * Messages that nobody sees any more end, and such that nobody ever saw. Others may
  * have the queue in between: these functions deal with some and return whether
  * that was all.
  */
 
 /* The messages got. */
-static bool kmq_uow_forget_gets(struct kmq_queue *queue, struct list_head *gets)
+static __always_inline bool kmq_uow_forget_gets(struct kmq_queue *queue,
+						struct list_head *gets)
 {
 	u32 i, keep = kmq_tree_empty(&queue->handles) ? 0 : KMQ_UOW_SPARES;
 	struct kmq_msg *spares = NULL;
@@ -123,29 +131,42 @@ static bool kmq_uow_drop_puts(struct kmq_queue *queue, struct list_head *puts,
 }
 
 /* Make messages visible in one step, then offer them to those who wait. */
-static void kmq_uow_publish(struct kmq_queue *queue, struct list_head *msgs)
+static __always_inline void kmq_uow_publish(struct kmq_queue *queue,
+					    struct list_head *msgs)
 {
-	struct kmq_msg *msg;
+	struct kmq_msg *msg, *next, *first;
 
-	list_for_each_entry(msg, msgs, link) {
+	first = list_first_entry_or_null(msgs, struct kmq_msg, link);
+	if (!first)
+		return;
+	list_for_each_entry_safe(msg, next, msgs, link) {
 		if (msg->state == KMQ_MSG_PUT_PENDING)
 			queue->uncommitted_puts--;
 		msg->skip_backout = false;
 		kmq_queue_insert_locked(queue, msg);
+		if (!queue->waiters.total)
+			INIT_LIST_HEAD(&msg->link);
 		cond_resched();
 	}
-	kmq_queue_offer_locked(queue, msgs);
+	if (queue->waiters.total) {
+		kmq_queue_offer_locked(queue, msgs);
+	} else {
+		/* Pollers need not know which ones they are. */
+		INIT_LIST_HEAD(msgs);
+		kmq_waiters_offer_locked(queue, first);
+	}
 }
 
 /* The messages got end, claimed ones included. The queue is locked afterwards. */
-static void kmq_uow_commit_gets(struct kmq_unit *uow,
-				struct kmq_uow_queue *part)
+static __always_inline void kmq_uow_commit_gets(struct kmq_unit *uow,
+						struct kmq_uow_queue *part)
 {
 	struct kmq_queue *queue = part->queue;
 
 	for (;;) {
 		kmq_queue_lock_keep_window(queue);
-		kmq_window_take_over_locked(uow, part);
+		if (unlikely(part->claimed_count))
+			kmq_window_take_over_locked(uow, part);
 		if (list_empty(&part->gets) ||
 		    likely(kmq_uow_forget_gets(queue, &part->gets)))
 			return;
@@ -158,8 +179,8 @@ static void kmq_uow_commit_gets(struct kmq_unit *uow,
  * A window of the unit's own goes on: what has been claimed is committed, the rest
  * was never got. Return: does it still need the part?
  */
-static bool kmq_uow_commit_part(struct kmq_unit *uow,
-				struct kmq_uow_queue *part)
+static __always_inline bool kmq_uow_commit_part(struct kmq_unit *uow,
+						struct kmq_uow_queue *part)
 {
 	struct kmq_queue *queue = part->queue;
 	struct kmq_msg *msg, *next;
@@ -169,7 +190,7 @@ static bool kmq_uow_commit_part(struct kmq_unit *uow,
 	if (queue->deleted) {
 		list_for_each_entry_safe(msg, next, &part->puts, link)
 			kmq_uow_drop_put(queue, msg);
-	} else if (!list_empty(&part->puts)) {
+	} else {
 		kmq_uow_publish(queue, &part->puts);
 	}
 	/* What was published may have ended the window, which is not that large. */
@@ -177,7 +198,7 @@ static bool kmq_uow_commit_part(struct kmq_unit *uow,
 		kmq_window_take_over_locked(uow, part);
 		kmq_uow_forget_gets(queue, &part->gets);
 	}
-	has_window = kmq_window_is_of_locked(part);
+	has_window = unlikely(part->promised) && kmq_window_is_of_locked(part);
 	mutex_unlock(&queue->lock);
 	return has_window;
 }
@@ -359,4 +380,40 @@ void kmq_uow_doom(struct kmq_unit *uow)
 	kmq_uow_backout(uow, false);
 	kmq_uow_open(uow);
 	uow->doomed = true;
+}
+
+/**
+ * kmq_uow_merge - let one unit of work take over what another one holds
+ * @uow: unit of work
+ * @from: private unit of one call; empty afterwards
+ *
+ * Needs no memory.
+ */
+void kmq_uow_merge(struct kmq_unit *uow, struct kmq_unit *from)
+{
+	struct kmq_uow_queue *part, *next, *own;
+
+	list_for_each_entry_safe(part, next, &from->queues, link) {
+		own = kmq_uow_part(uow, part->queue);
+		if (!own) {
+			list_move(&part->link, &uow->queues);
+			continue;
+		}
+		list_splice_tail_init(&part->puts, &own->puts);
+		list_splice_tail_init(&part->gets, &own->gets);
+		kmq_uow_part_free(from, part);
+	}
+	list_splice_tail_init(&from->deferred, &uow->deferred);
+}
+
+/**
+ * kmq_uow_release - free what an ended unit of work may have left
+ * @uow: unit of work in which nothing is pending
+ */
+void kmq_uow_release(struct kmq_unit *uow)
+{
+	struct kmq_uow_queue *part, *next;
+
+	list_for_each_entry_safe(part, next, &uow->queues, link)
+		kmq_uow_part_free(uow, part);
 }

@@ -92,36 +92,26 @@ int kmq_copy_command_in(struct kmq_request *request, size_t size,
 	return kmq_words_from_user(&request->cmd, user, size);
 }
 
-/* The size and the rest at one go, if the caller knows just what we do. */
+/*
+ * The size and the rest at one go, if the caller knows just what we do. With a
+ * constant size the copy is straight, which counts for MQPUT1 and MQCMIT.
+ */
 static bool kmq_copy_whole_in(struct kmq_request *request, size_t size,
 			      void __user *user)
 {
 	const struct kmq_command_head *head = (void *)&request->cmd;
 	int err;
 
-	/* With a constant size the copy is straight. */
-	if (size == sizeof(struct kmq_put))
+	if (size == sizeof(struct kmq_uow))
+		err = kmq_words_from_user(&request->cmd, user,
+					  sizeof(struct kmq_uow));
+	else if (size == sizeof(struct kmq_put))
 		err = kmq_words_from_user(&request->cmd, user,
 					  sizeof(struct kmq_put));
-	else if (size == sizeof(struct kmq_get))
-		err = kmq_words_from_user(&request->cmd, user,
-					  sizeof(struct kmq_get));
 	else
 		return false;
-	request->size = head->size;
+	request->size = size;
 	return !err && head->size == size;
-}
-
-/* The fields of a command that are output: the result, and all from @from on. */
-static __always_inline int kmq_copy_results_out(void __user *user,
-						const void *cmd, size_t from,
-						size_t size)
-{
-	const size_t result = offsetof(struct kmq_command_head, out_comp_code);
-
-	if (kmq_words_to_user(user + result, cmd + result, sizeof(u64)))
-		return -EFAULT;
-	return kmq_words_to_user(user + from, cmd + from, size - from);
 }
 
 /**
@@ -137,14 +127,6 @@ int kmq_copy_command_out(const struct kmq_request *request, size_t size)
 		return copy_to_user(request->user, &request->cmd,
 				    min_t(size_t, request->size, size)) ?
 		       -EFAULT : 0;
-	if (size == sizeof(struct kmq_put))
-		return kmq_copy_results_out(request->user, &request->cmd,
-					    offsetof(struct kmq_put, md),
-					    sizeof(struct kmq_put));
-	if (size == sizeof(struct kmq_get))
-		return kmq_copy_results_out(request->user, &request->cmd,
-					    offsetof(struct kmq_get, deadline),
-					    sizeof(struct kmq_get));
 	return kmq_words_to_user(request->user, &request->cmd, size);
 }
 
@@ -155,13 +137,13 @@ int kmq_copy_command_out(const struct kmq_request *request, size_t size)
  *
  * Return: 0 or -EFAULT.
  */
-int kmq_request_answer(const struct kmq_request *request, size_t size)
+inline int kmq_request_answer(const struct kmq_request *request, size_t size)
 {
 	const struct kmq_command_head *head = (void *)&request->cmd;
 
 	if (request->published)
 		return 0;
-	if (head->out_comp_code == MQCC_FAILED)
+	if (size == sizeof(*head) || head->out_comp_code == MQCC_FAILED)
 		return kmq_words_to_user(request->user, head, sizeof(*head));
 	return kmq_copy_command_out(request, size);
 }

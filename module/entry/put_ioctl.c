@@ -64,8 +64,8 @@ static noinline bool kmq_put_context_matches(const struct kmq_given_context *giv
 				    KMQ_CONTEXT_PARTS_SIZE);
 }
 
-static noinline bool kmq_put_reply_matches(const struct kmq_put_plan *plan,
-					   const struct kmq_put *cmd)
+static __always_inline bool kmq_put_reply_matches(const struct kmq_put_plan *plan,
+						  const struct kmq_put *cmd)
 {
 	return kmq_words_match_user(plan->given_reply, kmq_put_reply_of(cmd),
 				    sizeof(plan->given_reply)) &&

@@ -71,11 +71,11 @@ static void kmq_conn_drop_in_unit(struct kunit *test)
 
 	kmq_fix_put(test, queue, KMQ_SPEC(.id = 1));
 	kmq_fix_remove(test, handle, true);
-	KUNIT_EXPECT_FALSE(test, list_empty(&conn->uow.handles));
+	KUNIT_EXPECT_FALSE(test, hlist_empty(&conn->uow.handles));
 	KUNIT_ASSERT_TRUE(test, kmq_conn_enter(conn));
 	kmq_drop_last(test);
 	kmq_conn_leave(conn);
-	KUNIT_EXPECT_TRUE(test, list_empty(&conn->uow.handles));
+	KUNIT_EXPECT_TRUE(test, hlist_empty(&conn->uow.handles));
 	KUNIT_EXPECT_EQ(test, queue->uncommitted_gets, 1);
 	KUNIT_ASSERT_TRUE(test, kmq_conn_enter(conn));
 	kmq_uow_backout(&conn->uow, false);

@@ -43,7 +43,8 @@ static __always_inline u32 kmq_put_place_run(struct kmq_put_run *run, u32 first,
 	struct kmq_msg **msgs = &run->msgs[first];
 	u32 i, done;
 
-	done = min(count, queue->attrs.max_q_depth - queue->depth);
+	/* There is room for one; said so, a single put needs no loops. */
+	done = 1 + min(count - 1, queue->attrs.max_q_depth - queue->depth - 1);
 	kmq_run_admit_locked(queue, msgs, done, run->plan->priority, run->part);
 	if (!run->part)
 		/* No waiters: for pollers, who need not know which it is. */

@@ -39,21 +39,14 @@ static const struct {
 };
 
 /* Messages from the first caches are short enough to be kept as spare ones. */
-#define KMQ_SPARE_CACHES	4
+#define KMQ_SPARE_CACHES	3
 
 static struct kmem_cache *kmq_msg_caches[ARRAY_SIZE(kmq_msg_sizes)];
 
 #define KMQ_CHUNK_SMALL	PAGE_SIZE
 #define KMQ_CHUNK_LARGE	(PAGE_SIZE << 3)
 
-/* Bytes of an object that are not data. */
-static u32 kmq_msg_overhead(bool member)
-{
-	return sizeof(struct kmq_msg) +
-	       (member ? sizeof(struct kmq_member) : 0);
-}
-
-static __always_inline int kmq_msg_cache_index(u32 length, bool member)
+static int kmq_msg_cache_index(u32 length, bool member)
 {
 	u32 size = kmq_msg_overhead(member) + length;
 	unsigned int i;
@@ -124,45 +117,6 @@ static __always_inline u32 kmq_msg_room(int index, bool member)
 	return kmq_msg_sizes[index].size - kmq_msg_overhead(member);
 }
 
-/* The group part: identifier and place are for the caller to set. */
-static struct kmq_member *kmq_member_init(struct kmq_msg *msg, int index)
-{
-	struct kmq_member *member = (void *)msg + kmq_msg_sizes[index].size -
-				    sizeof(*member);
-
-	member->group = NULL;
-	member->segments = NULL;
-	member->msg = msg;
-	member->signalled = 0;
-	return member;
-}
-
-/* All fields but those that a spare one keeps, or placing and filling set. */
-static __always_inline void kmq_msg_init(struct kmq_msg *msg, u32 length,
-					 int index, bool member)
-{
-	refcount_set(&msg->ref, 1);
-	msg->state = KMQ_MSG_NEW;
-	msg->class = 0;
-	msg->persistent = false;
-	msg->co_op_mark = false;
-	msg->own_put = false;
-	msg->was_locked = false;
-	msg->fresh_lock = false;
-	msg->kept_lock = false;
-	msg->skip_backout = false;
-	msg->stays = false;
-	msg->length = length;
-	msg->inline_length = length;
-	msg->msg_flags = 0;
-	msg->backout_count = 0;
-	msg->deadline = 0;
-	msg->reply = NULL;
-	msg->member = member ? kmq_member_init(msg, index) : NULL;
-	INIT_HLIST_HEAD(&msg->marks);
-	INIT_LIST_HEAD(&msg->link);
-}
-
 /**
  * kmq_msg_alloc - get memory for a message
  * @length: bytes of data, 0..KMQ_MAX_MSG_LENGTH
@@ -184,11 +138,11 @@ struct kmq_msg *kmq_msg_alloc(u32 length, bool member)
 	msg = kmem_cache_alloc(kmq_msg_caches[index], GFP_KERNEL);
 	if (!msg)
 		return ERR_PTR(-ENOMEM);
-	kmq_msg_init(msg, length, index, member);
 	msg->cache = index;
 	msg->memory = kmq_msg_sizes[index].size;
 	msg->context = NULL;
 	msg->more = NULL;
+	kmq_msg_init(msg, length, member);
 	if (length > room) {
 		msg->inline_length = room;
 		err = kmq_chunks_alloc(msg, length - room);
@@ -288,27 +242,6 @@ struct kmq_msg *kmq_msg_retire_run(struct kmq_msg **msgs, u32 count)
 	for (i = 0; i < count; i++)
 		__kmq_msg_retire(msgs[i], &spares);
 	return spares;
-}
-
-/**
- * kmq_msg_reuse - use a spare message
- * @spares: chain of spare messages, private to the caller
- * @length: bytes of data
- * @member: it will have a group part
- *
- * Return: a message like one from kmq_msg_alloc(), but that it may have a context;
- * or NULL if there is none, or the first one is of another size.
- */
-struct kmq_msg *kmq_msg_reuse(struct kmq_msg **spares, u32 length, bool member)
-{
-	struct kmq_msg *msg = *spares;
-	int index = kmq_msg_cache_index(length, member);
-
-	if (!msg || msg->cache != index)
-		return NULL;
-	*spares = msg->next_spare;
-	kmq_msg_init(msg, length, index, member);
-	return msg;
 }
 
 /**

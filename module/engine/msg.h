@@ -255,8 +255,77 @@ void kmq_msg_free(struct kmq_msg *msg);
 void kmq_msg_drop(struct kmq_msg *msg);
 void kmq_msg_retire(struct kmq_msg *msg, struct kmq_msg **spares);
 struct kmq_msg *kmq_msg_retire_run(struct kmq_msg **msgs, u32 count);
-struct kmq_msg *kmq_msg_reuse(struct kmq_msg **spares, u32 length, bool member);
 void kmq_msg_spares_free(struct kmq_msg *chain);
+
+/* Bytes of an object that are not data. */
+static inline u32 kmq_msg_overhead(bool member)
+{
+	return sizeof(struct kmq_msg) +
+	       (member ? sizeof(struct kmq_member) : 0);
+}
+
+/* The group part: identifier and place are for the caller to set. */
+static inline struct kmq_member *kmq_member_init(struct kmq_msg *msg)
+{
+	struct kmq_member *member = (void *)msg + msg->memory - sizeof(*member);
+
+	member->group = NULL;
+	member->segments = NULL;
+	member->msg = msg;
+	member->signalled = 0;
+	return member;
+}
+
+/* All fields but those that a spare one keeps, or placing and filling set. */
+static __always_inline void kmq_msg_init(struct kmq_msg *msg, u32 length,
+					 bool member)
+{
+	refcount_set(&msg->ref, 1);
+	msg->state = KMQ_MSG_NEW;
+	msg->class = 0;
+	msg->persistent = false;
+	msg->co_op_mark = false;
+	msg->own_put = false;
+	msg->was_locked = false;
+	msg->fresh_lock = false;
+	msg->kept_lock = false;
+	msg->skip_backout = false;
+	msg->stays = false;
+	msg->length = length;
+	msg->inline_length = length;
+	msg->msg_flags = 0;
+	msg->backout_count = 0;
+	msg->deadline = 0;
+	msg->reply = NULL;
+	msg->member = member ? kmq_member_init(msg) : NULL;
+	INIT_HLIST_HEAD(&msg->marks);
+	INIT_LIST_HEAD(&msg->link);
+}
+
+/* A spare message is too large if it would have so many bytes unused. */
+#define KMQ_SPARE_SLACK	128
+
+/**
+ * kmq_msg_reuse - use a spare message
+ * @spares: chain of spare messages, private to the caller
+ * @length: bytes of data
+ * @member: it will have a group part
+ *
+ * Return: a message like one from kmq_msg_alloc(), but that it may have a context;
+ * or NULL if there is none, or the first one is of another size.
+ */
+static __always_inline struct kmq_msg *kmq_msg_reuse(struct kmq_msg **spares,
+						     u32 length, bool member)
+{
+	struct kmq_msg *msg = *spares;
+
+	/* The difference wraps if it is too small. */
+	if (!msg || msg->memory - kmq_msg_overhead(member) - length >= KMQ_SPARE_SLACK)
+		return NULL;
+	*spares = msg->next_spare;
+	kmq_msg_init(msg, length, member);
+	return msg;
+}
 
 /**
  * kmq_msg_spares_get - take the spare messages of a queue

@@ -80,7 +80,7 @@ static void kmq_device_release(struct device *dev)
 	kfree(container_of(dev, struct kmq_device, dev));
 }
 
-/* '!' becomes '/' in the node's path; '/' and '%' of a name are encoded. */
+/* One part of the path of a node: '/' and '%' of a name are encoded. */
 static char *kmq_dev_encode(char *to, const u8 *name)
 {
 	size_t i, n = 0;
@@ -122,6 +122,7 @@ static struct device *kmq_device_add(const char *name, int minor, umode_t mode,
 	device->mode = mode;
 	device->uid = uid;
 	device->gid = gid;
+	/* '/' becomes '!' in sysfs, and '/' again in the path of the node. */
 	err = dev_set_name(&device->dev, "%s", name);
 	if (!err)
 		err = device_add(&device->dev);
@@ -238,10 +239,10 @@ static struct device *kmq_dev_add_fixed(int kind, struct kmq_qmgr *qmgr,
 					kgid_t gid, int *minor)
 {
 	char name[KMQ_NODE_NAME];
-	char *end = name + sprintf(name, "kmq!");
+	char *end = name + sprintf(name, "kmq/");
 
 	end = kmq_dev_encode(end, qmgr->name);
-	sprintf(end, "!%s", leaf);
+	sprintf(end, "/%s", leaf);
 	return kmq_dev_add(kind, qmgr, NULL, name, mode,
 			   GLOBAL_ROOT_UID, gid, minor);
 }
@@ -275,14 +276,13 @@ int kmq_dev_qmgr_add(struct kmq_qmgr *qmgr, kgid_t gid)
  * Does a node permit the current user what one of the masks says, as it is in the
  * file system now? Sleeps, but never for user space.
  */
-static bool kmq_node_permits(char *name, int minor, int mask, int other_mask)
+static bool kmq_node_permits(const char *name, int minor, int mask, int other_mask)
 {
 	dev_t devt = MKDEV(MAJOR(kmq_devt), minor);
 	const struct inode *inode;
 	struct path path;
 	bool permits;
 
-	strreplace(name, '!', '/');
 	if (vfs_path_lookup(kmq_node_mount->mnt_root, kmq_node_mount, name, 0,
 			    &path))
 		return false;
@@ -307,10 +307,10 @@ static bool kmq_node_permits(char *name, int minor, int mask, int other_mask)
 bool kmq_dev_may_administer(const struct kmq_qmgr *qmgr)
 {
 	char name[KMQ_NODE_NAME];
-	char *end = name + sprintf(name, "kmq!");
+	char *end = name + sprintf(name, "kmq/");
 
 	end = kmq_dev_encode(end, qmgr->name);
-	sprintf(end, "!admin");
+	sprintf(end, "/admin");
 	return kmq_node_permits(name, qmgr->admin_minor, MAY_WRITE,
 				MAY_WRITE) || capable(CAP_SYS_ADMIN);
 }
@@ -325,10 +325,10 @@ void kmq_dev_qmgr_del(struct kmq_qmgr *qmgr)
 
 static void kmq_dev_queue_name(char *name, const struct kmq_queue *queue)
 {
-	char *end = name + sprintf(name, "kmq!");
+	char *end = name + sprintf(name, "kmq/");
 
 	end = kmq_dev_encode(end, queue->qmgr->name);
-	end += sprintf(end, "!queue!");
+	end += sprintf(end, "/queue/");
 	kmq_dev_encode(end, queue->name);
 }
 
@@ -471,7 +471,7 @@ int kmq_dev_init(const struct file_operations *fops)
 	if (err)
 		goto unregister_region;
 	/* The first one gets minor 0. */
-	kmq_control = kmq_dev_add(KMQ_NODE_CONTROL, NULL, NULL, "kmq!control",
+	kmq_control = kmq_dev_add(KMQ_NODE_CONTROL, NULL, NULL, "kmq/control",
 				  KMQ_CONTROL_MODE, GLOBAL_ROOT_UID,
 				  GLOBAL_ROOT_GID, &minor);
 	if (!IS_ERR(kmq_control))

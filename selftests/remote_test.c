@@ -76,6 +76,17 @@ TEST_F(q, reply_to_a_remote_definition)
 	EXPECT_TRUE(FIELD_IS(self->k->md.ReplyToQMgr, "AWAY"));
 }
 
+/* P-MD-3: also for a handle that gave the name before it was defined */
+TEST_F(q, reply_to_a_later_definition)
+{
+	PUT("OK", self->h, "A rq=KT.R");
+	EXPECT_TRUE(FIELD_IS(self->h->md.ReplyToQMgr, QM));
+	ASSERT_STREQ("OK", define("KT.R", "remote rname=FAR rqm=AWAY"));
+	PUT("OK", self->h, "B rq=KT.R");
+	EXPECT_TRUE(FIELD_IS(self->h->md.ReplyToQ, "FAR"));
+	EXPECT_TRUE(FIELD_IS(self->h->md.ReplyToQMgr, "AWAY"));
+}
+
 /* Section 4, O-RES-2: the names that lead to a transmission queue */
 TEST_F(q, ways_to_a_queue_manager)
 {

@@ -158,8 +158,11 @@ int kmq_qmgr_add_locked(struct kmq_qmgr *qmgr, struct kmq_queue *queue)
 	rb_link_node(&queue->node, parent, link);
 	rb_insert_color(&queue->node, &qmgr->queues);
 	qmgr->queue_count++;
-	if (queue->type == MQQT_REMOTE)
+	if (queue->type == MQQT_REMOTE) {
 		WRITE_ONCE(qmgr->remote_count, qmgr->remote_count + 1);
+		/* As a ReplyToQ its name stands for something else now. */
+		kmq_qmgr_changed(qmgr);
+	}
 	/* Nobody has it, so there is nothing to wait for. */
 	mutex_lock(&queue->lock);
 	kmq_watch_update_locked(queue);

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <time.h>
 
+#include "batch.h"
 #include "device.h"
 #include "md.h"
 
@@ -131,12 +132,9 @@ static void new_id(struct kmq_async_put *h, const struct kmq_conn *c, uint8_t *i
 static void set_ids(struct kmq_async_put *h, const struct kmq_conn *c,
 		    struct kmq_put *p)
 {
-	static const uint8_t none[KMQ_ID_LEN];
-
 	if (h->ids < 2)
 		return;
-	if (p->options & MQPMO_NEW_MSG_ID ||
-	    !memcmp(p->md.msg_id, none, sizeof(none)))
+	if (p->options & MQPMO_NEW_MSG_ID || kmq_id_is_null(p->md.msg_id))
 		new_id(h, c, p->md.msg_id);
 	if (p->options & MQPMO_NEW_CORREL_ID)
 		new_id(h, c, p->md.correl_id);
@@ -174,29 +172,20 @@ static void hold(struct kmq_async_put *h, struct kmq_conn *c,
 }
 
 /* As many as the kernel carries out at one go. Return: how many. */
-static uint32_t make(struct kmq_async_put *h, struct kmq_put *puts, uint32_t count)
+static uint32_t make(struct kmq_async_put *h, struct kmq_put *puts,
+		     uint32_t count)
 {
-	struct kmq_vec vec = {
-		.size = sizeof(vec),
-		.count = count,
-		.stride = sizeof(*puts),
-		.entries = (uintptr_t)puts,
-	};
-	int err = kmq_ioctl(h->object->fd, KMQ_IOC_PUTV, &vec);
+	uint32_t done;
+	int err;
 
-	if (likely(!err && vec.out_done))
-		return vec.out_done;
+	done = kmq_batch_run(h->object, KMQ_IOC_PUTV, puts, count,
+			     sizeof(*puts), &err);
+	if (likely(!err && done))
+		return done;
 	puts->out_comp_code = MQCC_FAILED;
 	puts->out_reason = err ? kmq_object_reason(err) :
 				 MQRC_UNEXPECTED_ERROR;
 	return 1;
-}
-
-static void count(struct kmq_conn *c, const struct kmq_object *o,
-		  MQLONG comp_code, MQLONG reason)
-{
-	kmq_stat_count(&c->stat, comp_code, reason, o->name, o->qmgr_name,
-		       o->resolved_q, o->resolved_qmgr);
 }
 
 static void made(struct kmq_conn *c, const struct kmq_object *o,
@@ -204,7 +193,7 @@ static void made(struct kmq_conn *c, const struct kmq_object *o,
 {
 	if (p->out_comp_code == MQCC_FAILED)
 		c->lost = true;
-	count(c, o, p->out_comp_code, p->out_reason);
+	kmq_put_count(c, o, p->out_comp_code, p->out_reason);
 }
 
 /* One that fails does not keep those behind it from being tried. */
@@ -232,7 +221,8 @@ static struct kmq_async_put *async_put_of(struct kmq_conn *c)
 	if (!c->async_put) {
 		c->async_put = malloc(sizeof(*c->async_put));
 		if (c->async_put)
-			memset(c->async_put, 0, offsetof(struct kmq_async_put, puts));
+			memset(c->async_put, 0,
+			       offsetof(struct kmq_async_put, puts));
 	}
 	return c->async_put;
 }
@@ -272,7 +262,7 @@ void kmq_async_put_made(struct kmq_conn *c, const struct kmq_object *o,
 {
 	struct kmq_async_put *h = c->async_put;
 
-	count(c, o, comp_code, reason);
+	kmq_put_count(c, o, comp_code, reason);
 	if (!h || h->object != o)
 		return;
 	if (comp_code != MQCC_OK)

@@ -34,10 +34,10 @@
  *
  * Every other call on the connection makes them first, in their order; nothing
  * on the connection can tell when it was, but for a PutTime that may be later
- * than the MQMD of the put says. They are also made when there are KMQ_ASYNC_PUT_MAX
- * of them. One that fails is counted for MQSTAT, and MQCMIT backs
- * the unit out (A-STAT-4): what was told to be well is committed together or
- * not at all.
+ * than the MQMD of the put says. They are also made when there are
+ * KMQ_ASYNC_PUT_MAX of them. One that fails is counted for MQSTAT, and MQCMIT
+ * backs the unit out (A-STAT-4): what was told to be well is committed together
+ * or not at all.
  *
  * Connections that several threads may use do not hold anything: a thread may
  * have told another one that it has put a message. Nor do those whose

@@ -18,8 +18,8 @@ uint32_t kmq_batch_size(struct kmq_conn *c)
 	return c->max_batch < KMQ_PIECE ? c->max_batch : KMQ_PIECE;
 }
 
-uint32_t kmq_batch_run(struct kmq_batch *b, unsigned long cmd, void *entries,
-		       uint32_t count, uint32_t stride, int *err)
+uint32_t kmq_batch_run(const struct kmq_object *object, unsigned long cmd,
+		       void *entries, uint32_t count, uint32_t stride, int *err)
 {
 	struct kmq_vec vec = {
 		.size = sizeof(vec),
@@ -28,6 +28,6 @@ uint32_t kmq_batch_run(struct kmq_batch *b, unsigned long cmd, void *entries,
 		.entries = (uintptr_t)entries,
 	};
 
-	*err = kmq_ioctl(b->object->fd, cmd, &vec);
+	*err = kmq_ioctl(object->fd, cmd, &vec);
 	return *err ? 1 : vec.out_done;
 }

@@ -85,7 +85,7 @@ uint32_t kmq_batch_size(struct kmq_conn *c);
  * Have a piece carried out: number of entries that were, each with its own
  * result. An errno, in *@err, is the result of the first entry.
  */
-uint32_t kmq_batch_run(struct kmq_batch *b, unsigned long cmd, void *entries,
-		       uint32_t count, uint32_t stride, int *err);
+uint32_t kmq_batch_run(const struct kmq_object *object, unsigned long cmd,
+		       void *entries, uint32_t count, uint32_t stride, int *err);
 
 #endif

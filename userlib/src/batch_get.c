@@ -7,22 +7,16 @@
 #include "get.h"
 #include "md.h"
 
-/* Options that leave nothing behind but the message. */
-#define PLAIN_GMO	(MQGMO_WAIT | MQGMO_SYNCPOINT | MQGMO_NO_SYNCPOINT | \
-			 MQGMO_ACCEPT_TRUNCATED_MSG | \
-			 MQGMO_FAIL_IF_QUIESCING)
-#define PLAIN_MATCH	(MQMO_MATCH_MSG_ID | MQMO_MATCH_CORREL_ID)
-
 /* Can a get be like @g at all? */
 KMQ_INLINE bool get_can_repeat(const struct kmq_get *g)
 {
 	return g->md_version && g->gmo_version &&
-	       !(g->options & ~PLAIN_GMO) &&
-	       !(g->match_options & ~PLAIN_MATCH);
+	       !(g->options & ~KMQ_PLAIN_GMO) &&
+	       !(g->match_options & ~KMQ_PLAIN_MATCH);
 }
 
 /* Make a get of one that is like it, @before, but will not wait. */
-KMQ_INLINE void get_again(struct kmq_get *g, const struct kmq_get *before,
+KMQ_INLINE void get_alike(struct kmq_get *g, const struct kmq_get *before,
 			  struct kmq_md_ext *ext, const MQMD *md)
 {
 	*g = *before;
@@ -32,7 +26,7 @@ KMQ_INLINE void get_again(struct kmq_get *g, const struct kmq_get *before,
 }
 
 /**
- * get_again_done() - give a descriptor its output
+ * get_alike_done() - give a descriptor its output
  * @g: the get, carried out
  * @conn: connection
  * @object: queue handle
@@ -43,30 +37,14 @@ KMQ_INLINE void get_again(struct kmq_get *g, const struct kmq_get *before,
  *
  * Return: false if there is more to it.
  */
-KMQ_INLINE bool get_again_done(const struct kmq_get *g, struct kmq_conn *conn,
+KMQ_INLINE bool get_alike_done(const struct kmq_get *g, struct kmq_conn *conn,
 			       struct kmq_object *object,
 			       const struct kmq_md_ext *ext, MQMD *md)
 {
 	if (unlikely(g->out_comp_code || g->out_present & ~KMQ_MD_REPLY ||
-		     g->out_flags || g->out_msg_flags || !g->out_put_time ||
-		     g->ctx_id != object->ctx_id))
+		     g->out_flags || g->ctx_id != object->ctx_id))
 		return false;
-	kmq_origin_date(&object->origin, &object->dated, &conn->clock,
-			g->out_put_time, NULL, 0);
-	memcpy(KMQ_MD_AT(md, Report), &g->md, sizeof(g->md));
-	md->BackoutCount = g->out_backout_count;
-	if (g->out_present)
-		memcpy(md->ReplyToQ,
-		       (const char *)ext + offsetof(struct kmq_md_ext, reply_q),
-		       2 * KMQ_NAME_LEN);
-	else
-		memset(md->ReplyToQ, ' ', 2 * KMQ_NAME_LEN);
-	memcpy(KMQ_MD_AT(md, UserIdentifier), &object->origin,
-	       sizeof(object->origin));
-	if (g->md_version >= MQMD_VERSION_2) {
-		kmq_md_group_default(md);
-		md->MsgFlags = 0;
-	}
+	kmq_get_md_out(md, g, ext, g->out_present & KMQ_MD_REPLY, conn, object);
 	return true;
 }
 
@@ -98,18 +76,6 @@ static bool get_one(struct kmq_batch *b, struct kmq_get_call *call,
 {
 	item->CompCode = kmq_get_run(call, b->object, &item->Reason);
 	return get_item_done(b, call, item);
-}
-
-/*
- * All entries of a piece named the same context, so one that comes without its
- * context has that, whatever an entry before it has brought.
- */
-static void context_back(struct kmq_object *o, const struct kmq_get_call *call,
-			 const struct kmq_origin *sent, uint64_t sent_id)
-{
-	if (o->ctx_id == sent_id || call->get.out_present & KMQ_MD_CONTEXT)
-		return;
-	kmq_object_set_origin(o, sent, sent_id);
 }
 
 /**
@@ -146,7 +112,7 @@ static bool get_add(struct kmq_batch *b, struct get_piece *p, kmq_get_item *item
 
 	p->like[n] = may_be_like && get_is_like(item);
 	if (likely(p->like[n])) {
-		get_again(&p->gets[n], &p->gets[n - 1], &call->ext,
+		get_alike(&p->gets[n], &p->gets[n - 1], &call->ext,
 			     item->MsgDesc);
 		p->gets[n].length = item->BufferLength;
 		p->gets[n].data = (uintptr_t)item->Buffer;
@@ -178,7 +144,7 @@ static bool get_done(struct kmq_batch *b, struct get_piece *p, kmq_get_item *ite
 	item->CompCode = get->out_comp_code;
 	item->Reason = get->out_reason;
 	if (p->like[i] && gmo_is_overwritten(p, i, done) &&
-	    likely(get_again_done(get, b->conn, b->object, &call->ext,
+	    likely(get_alike_done(get, b->conn, b->object, &call->ext,
 				  item->MsgDesc))) {
 		item->DataLength = get->out_data_length;
 		b->done++;
@@ -188,7 +154,7 @@ static bool get_done(struct kmq_batch *b, struct get_piece *p, kmq_get_item *ite
 	call->md = item->MsgDesc;
 	call->gmo = item->GetMsgOpts;
 	call->buffer = item->Buffer;
-	context_back(b->object, call, &p->sent, p->sent_id);
+	kmq_get_restore_context(b->object, get, &p->sent, p->sent_id);
 	return get_item_done(b, call, item);
 }
 
@@ -210,7 +176,7 @@ static bool get_piece(struct kmq_batch *b, kmq_get_item *items, MQLONG count)
 	}
 	if (p.count <= 1)
 		return get_one(b, &p.calls[0], &items[0]);
-	done = kmq_batch_run(b, KMQ_IOC_GETV, p.gets, p.count,
+	done = kmq_batch_run(b->object, KMQ_IOC_GETV, p.gets, p.count,
 			     sizeof(p.gets[0]), &err);
 	if (err) {
 		p.gets[0].out_comp_code = MQCC_FAILED;

@@ -26,25 +26,25 @@ KMQ_INLINE bool put_can_repeat(const struct kmq_put *p,
 }
 
 /**
- * put_again() - make a put of one that is like it
+ * put_alike() - make a put of one that is like it
  * @p: filled in
  * @before: the put before it, not carried out yet
  * @ext: room for what the put has besides
  * @md: descriptor of the program, like that of @before
  */
-KMQ_INLINE void put_again(struct kmq_put *p, const struct kmq_put *before,
+KMQ_INLINE void put_alike(struct kmq_put *p, const struct kmq_put *before,
 			  struct kmq_md_ext *ext, const MQMD *md)
 {
 	*p = *before;
 	p->ext = (uintptr_t)ext;
 	memcpy(kmq_md_ids(&p->md), KMQ_MD_AT(md, MsgId), KMQ_MD_IDS_SIZE);
 	if (p->present)
-		memcpy((char *)ext + offsetof(struct kmq_md_ext, reply_q),
-		       md->ReplyToQ, 2 * KMQ_NAME_LEN);
+		memcpy(kmq_md_reply(ext), KMQ_MD_AT(md, ReplyToQ),
+		       KMQ_MD_REPLY_SIZE);
 }
 
 /**
- * put_again_done() - give a descriptor its output
+ * put_alike_done() - give a descriptor its output
  * @p: the put, carried out
  * @conn: connection
  * @md: descriptor of the program
@@ -53,19 +53,14 @@ KMQ_INLINE void put_again(struct kmq_put *p, const struct kmq_put *before,
  *
  * Return: false if there is more to it.
  */
-KMQ_INLINE bool put_again_done(const struct kmq_put *p, struct kmq_conn *conn,
+KMQ_INLINE bool put_alike_done(const struct kmq_put *p, struct kmq_conn *conn,
 			       MQMD *md)
 {
 	if (unlikely(p->out_comp_code || p->out_present || !p->out_put_time))
 		return false;
-	kmq_origin_date(&conn->origin, &conn->dated, &conn->clock,
-			p->out_put_time, NULL, 0);
+	kmq_put_context_out(md, p, NULL, conn);
 	md->CodedCharSetId = p->md.ccsid;
-	md->Priority = p->md.priority;
-	md->Persistence = p->md.persistence;
-	memcpy(KMQ_MD_AT(md, MsgId), kmq_md_ids(&p->md), KMQ_MD_IDS_SIZE);
-	memcpy(KMQ_MD_AT(md, UserIdentifier), &conn->origin,
-	       sizeof(conn->origin));
+	kmq_put_md_out(md, p);
 	return true;
 }
 
@@ -115,7 +110,7 @@ static bool put_add(struct kmq_batch *b, struct put_piece *p,
 
 	p->like[n] = may_be_like && put_is_like(item);
 	if (likely(p->like[n])) {
-		put_again(&p->puts[n], &p->puts[n - 1], &call->ext,
+		put_alike(&p->puts[n], &p->puts[n - 1], &call->ext,
 			     item->MsgDesc);
 		p->puts[n].length = item->BufferLength;
 		p->puts[n].data = (uintptr_t)item->Buffer;
@@ -141,7 +136,7 @@ static bool put_done(struct kmq_batch *b, struct put_piece *p,
 	item->CompCode = put->out_comp_code;
 	item->Reason = put->out_reason;
 	if (p->like[i] &&
-	    likely(put_again_done(put, b->conn, item->MsgDesc))) {
+	    likely(put_alike_done(put, b->conn, item->MsgDesc))) {
 		b->done++;
 		return true;
 	}
@@ -167,7 +162,7 @@ static bool put_piece(struct kmq_batch *b, kmq_put_item *items, MQLONG count)
 	}
 	if (p.count <= 1)
 		return put_one(b, &p.calls[0], &items[0]);
-	done = kmq_batch_run(b, KMQ_IOC_PUTV, p.puts, p.count,
+	done = kmq_batch_run(b->object, KMQ_IOC_PUTV, p.puts, p.count,
 			     sizeof(p.puts[0]), &err);
 	if (err) {
 		p.puts[0].out_comp_code = MQCC_FAILED;

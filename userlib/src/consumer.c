@@ -340,17 +340,9 @@ static void start_md(MQMD *md, const MQMD *registered)
 static MQLONG run(struct kmq_object *object, struct kmq_get_call *k,
 		  PMQLONG reason)
 {
-	struct kmq_read_ahead *ahead = object->read_ahead;
-	MQLONG comp_code;
-
-	if (likely(ahead && kmq_read_ahead_get(ahead, object, k))) {
-		*reason = MQRC_NONE;
-		return MQCC_OK;
-	}
-	comp_code = kmq_get_run(k, object, reason);
-	if (ahead)
-		kmq_read_ahead_made(ahead, k, comp_code);
-	return comp_code;
+	return likely(object->read_ahead) ?
+	       kmq_read_ahead_run(k, object, reason) :
+	       kmq_get_run(k, object, reason);
 }
 
 static void get(struct kmq_control *ctl, struct kmq_conn *conn,

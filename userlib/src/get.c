@@ -142,57 +142,16 @@ MQLONG kmq_get_run(struct kmq_get_call *call, const struct kmq_object *object,
 	return run(call, object, reason);
 }
 
-KMQ_INLINE void finish_reply(MQMD *md, const struct kmq_get_call *call)
-{
-	char *to = KMQ_MD_AT(md, ReplyToQ);
-
-	if (call->get.out_present & KMQ_MD_REPLY)
-		memcpy(to, (const char *)&call->ext +
-			   offsetof(struct kmq_md_ext, reply_q),
-		       2 * KMQ_NAME_LEN);
-	else
-		memset(to, ' ', 2 * KMQ_NAME_LEN);
-}
-
-/* The context came only if it is not the one that the handle has. */
-KMQ_INLINE void finish_context(MQMD *md, const struct kmq_get_call *call,
-			   struct kmq_conn *conn, struct kmq_object *object)
+KMQ_INLINE void finish_md(struct kmq_get_call *call, struct kmq_conn *conn,
+			  struct kmq_object *object)
 {
 	const struct kmq_get *g = &call->get;
 
-	if (unlikely(g->out_present & KMQ_MD_CONTEXT)) {
-		kmq_origin_set(&object->origin, &call->ext.context);
-		object->ctx_id = g->ctx_id;
-	}
-	kmq_origin_date(&object->origin, &object->dated, &conn->clock,
-			g->out_put_time, &call->ext, g->out_present);
-	memcpy(KMQ_MD_AT(md, UserIdentifier), &object->origin,
-	       sizeof(object->origin));
-}
-
-KMQ_INLINE void finish_group(MQMD *md, const struct kmq_get_call *call)
-{
-	if (unlikely(call->get.out_present & KMQ_MD_GROUP))
-		memcpy(KMQ_MD_AT(md, GroupId), &call->ext, KMQ_MD_GROUP_SIZE);
-	else
-		kmq_md_group_default(md);
-	md->MsgFlags = call->get.out_msg_flags;
-}
-
-KMQ_INLINE void finish_md(struct kmq_get_call *call, struct kmq_conn *conn,
-		      struct kmq_object *object)
-{
-	MQMD *md = call->md;
-
-	memcpy(KMQ_MD_AT(md, Report), &call->get.md, sizeof(call->get.md));
-	md->BackoutCount = call->get.out_backout_count;
-	finish_reply(md, call);
-	finish_context(md, call, conn, object);
-	if (call->get.md_version >= MQMD_VERSION_2)
-		finish_group(md, call);
-	else if (unlikely(call->get.out_flags & KMQ_GET_OUT_MDE))
-		kmq_mde_make(md, &call->ext, conn->ccsid, call->buffer,
-			     call->get.out_returned_length);
+	kmq_get_md_out(call->md, g, &call->ext, g->out_present, conn, object);
+	if (g->md_version < MQMD_VERSION_2 &&
+	    unlikely(g->out_flags & KMQ_GET_OUT_MDE))
+		kmq_mde_make(call->md, &call->ext, conn->ccsid, call->buffer,
+			     g->out_returned_length);
 }
 
 /* M-FLG-3 */
@@ -271,22 +230,6 @@ MQLONG kmq_get_finish(struct kmq_get_call *call, struct kmq_conn *conn,
 	return finish(call, conn, object, comp_code, reason, data_length);
 }
 
-/* A handle that reads ahead. */
-static __attribute__((noinline)) MQLONG run_ahead(struct kmq_get_call *call,
-						  struct kmq_object *object,
-						  PMQLONG reason)
-{
-	MQLONG comp_code;
-
-	if (kmq_read_ahead_get(object->read_ahead, object, call)) {
-		*reason = MQRC_NONE;
-		return MQCC_OK;
-	}
-	comp_code = run(call, object, reason);
-	kmq_read_ahead_made(object->read_ahead, call, comp_code);
-	return comp_code;
-}
-
 KMQ_INLINE MQLONG get_from(struct kmq_conn *c, struct kmq_object *o, MQMD *md,
 			   MQGMO *gmo, MQLONG length, void *buffer,
 			   PMQLONG data_length, PMQLONG reason)
@@ -295,8 +238,8 @@ KMQ_INLINE MQLONG get_from(struct kmq_conn *c, struct kmq_object *o, MQMD *md,
 	MQLONG comp_code;
 
 	prepare(&call, o, md, gmo, length, buffer, data_length);
-	comp_code = unlikely(o->reads_ahead) ? run_ahead(&call, o, reason) :
-					       run(&call, o, reason);
+	comp_code = unlikely(o->reads_ahead) ?
+		    kmq_read_ahead_run(&call, o, reason) : run(&call, o, reason);
 	return finish(&call, c, o, comp_code, reason, data_length);
 }
 

@@ -29,11 +29,25 @@ _Static_assert(offsetof(MQMD, MsgFlags) - offsetof(MQMD, GroupId) ==
 
 #define KMQ_MD_GROUP_SIZE	offsetof(struct kmq_md_ext, reply_q)
 #define KMQ_MD_IDS_SIZE		(2 * KMQ_ID_LEN)
+#define KMQ_MD_REPLY_SIZE	(2 * KMQ_NAME_LEN)
 
 /* MsgId and CorrelId together. */
 KMQ_INLINE void *kmq_md_ids(const struct kmq_md *md)
 {
 	return (char *)md + offsetof(struct kmq_md, msg_id);
+}
+
+/* ReplyToQ and ReplyToQMgr together. */
+KMQ_INLINE void *kmq_md_reply(const struct kmq_md_ext *ext)
+{
+	return (char *)ext + offsetof(struct kmq_md_ext, reply_q);
+}
+
+KMQ_INLINE bool kmq_id_is_null(const uint8_t *id)
+{
+	static const uint8_t null[KMQ_ID_LEN];
+
+	return !memcmp(id, null, sizeof(null));
 }
 
 KMQ_INLINE MQLONG kmq_md_version(const MQMD *md)
@@ -81,10 +95,11 @@ KMQ_INLINE uint64_t kmq_md_differ(const void *a, const void *b, size_t size)
 KMQ_INLINE bool kmq_md_alike(const MQMD *a, const MQMD *b)
 {
 	return !(kmq_md_differ(a, b, offsetof(MQMD, MsgId)) |
-		 kmq_md_differ(a->ReplyToQ, b->ReplyToQ,
-				 2 * KMQ_NAME_LEN)) &&
+		 kmq_md_differ(KMQ_MD_AT(a, ReplyToQ), KMQ_MD_AT(b, ReplyToQ),
+			       KMQ_MD_REPLY_SIZE)) &&
 	       (a->Version < MQMD_VERSION_2 ||
-		!kmq_md_differ(a->GroupId, b->GroupId, KMQ_MD_GROUP_SIZE));
+		!kmq_md_differ(KMQ_MD_AT(a, GroupId), KMQ_MD_AT(b, GroupId),
+			       KMQ_MD_GROUP_SIZE));
 }
 
 /* A Format, blank or null padded, is the name @name of 8 characters. */

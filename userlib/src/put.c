@@ -293,10 +293,7 @@ KMQ_INLINE void finish_context(const struct kmq_put_call *call,
 		finish_other_context(call, conn);
 		return;
 	}
-	kmq_origin_date(&conn->origin, &conn->dated, &conn->clock,
-			p->out_put_time, &call->ext, p->out_present);
-	memcpy(KMQ_MD_AT(call->md, UserIdentifier), &conn->origin,
-	       sizeof(conn->origin));
+	kmq_put_context_out(call->md, p, &call->ext, conn);
 }
 
 /*
@@ -335,9 +332,7 @@ KMQ_INLINE void finish(const struct kmq_put_call *call, struct kmq_conn *conn,
 		md->CodedCharSetId = p->md.ccsid;
 	else if (md->CodedCharSetId <= MQCCSI_Q_MGR)
 		md->CodedCharSetId = conn->ccsid;
-	md->Priority = p->md.priority;
-	md->Persistence = p->md.persistence;
-	memcpy(KMQ_MD_AT(md, MsgId), kmq_md_ids(&p->md), KMQ_MD_IDS_SIZE);
+	kmq_put_md_out(md, p);
 	if (unlikely(p->out_present & KMQ_MD_REPLY))
 		finish_reply(md, &call->ext);
 	finish_context(call, conn);
@@ -374,8 +369,7 @@ void kmq_put_ended(const struct kmq_put_call *call, struct kmq_conn *c,
 	if (comp_code != MQCC_FAILED)
 		finish(call, c, o->remote, o->resolved_q);
 	if (kmq_stat_wanted(call->put.options, o->def_put_response))
-		kmq_stat_count(&c->stat, comp_code, reason, o->name,
-			       o->qmgr_name, o->resolved_q, o->resolved_qmgr);
+		kmq_put_count(c, o, comp_code, reason);
 }
 
 KMQ_INLINE MQLONG put_to(struct kmq_conn *c, struct kmq_object *o, MQMD *md,

@@ -5,6 +5,7 @@
 #ifndef KMQ_PUT_H
 #define KMQ_PUT_H
 
+#include "md.h"
 #include "object.h"
 
 /**
@@ -58,5 +59,32 @@ void kmq_put_ended(const struct kmq_put_call *call, struct kmq_conn *conn,
 /* After a put that did not fail: did its message go to another queue manager? */
 bool kmq_put_is_remote(const struct kmq_put_call *call,
 		       const struct kmq_object *o);
+
+/* What every put may change in the descriptor, but for the CCSID. */
+KMQ_INLINE void kmq_put_md_out(MQMD *md, const struct kmq_put *p)
+{
+	md->Priority = p->md.priority;
+	md->Persistence = p->md.persistence;
+	memcpy(KMQ_MD_AT(md, MsgId), kmq_md_ids(&p->md), KMQ_MD_IDS_SIZE);
+}
+
+/* The default context, with the time of the put or the date in @ext. */
+KMQ_INLINE void kmq_put_context_out(MQMD *md, const struct kmq_put *p,
+				    const struct kmq_md_ext *ext,
+				    struct kmq_conn *conn)
+{
+	kmq_origin_date(&conn->origin, &conn->dated, &conn->clock,
+			p->out_put_time, ext, p->out_present);
+	memcpy(KMQ_MD_AT(md, UserIdentifier), &conn->origin,
+	       sizeof(conn->origin));
+}
+
+/* Count an asynchronous put through a handle for MQSTAT. */
+KMQ_INLINE void kmq_put_count(struct kmq_conn *c, const struct kmq_object *o,
+			      MQLONG comp_code, MQLONG reason)
+{
+	kmq_stat_count(&c->stat, comp_code, reason, o->name, o->qmgr_name,
+		       o->resolved_q, o->resolved_qmgr);
+}
 
 #endif

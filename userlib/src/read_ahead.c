@@ -15,10 +15,7 @@
 #define PATIENCE_MAX	64
 
 /* Gets that take whatever comes next, and leave nothing else behind. */
-#define OPTIONS		(MQGMO_WAIT | MQGMO_SYNCPOINT | MQGMO_NO_SYNCPOINT | \
-			 MQGMO_ACCEPT_TRUNCATED_MSG |			    \
-			 MQGMO_FAIL_IF_QUIESCING | MQGMO_CONVERT)
-#define MATCH		(MQMO_MATCH_MSG_ID | MQMO_MATCH_CORREL_ID)
+#define OPTIONS		(KMQ_PLAIN_GMO | MQGMO_CONVERT)
 
 struct kmq_read_ahead *kmq_read_ahead_new(void)
 {
@@ -52,20 +49,13 @@ KMQ_SLOW bool set_up(struct kmq_read_ahead *a, int fd)
 	return !a->never;
 }
 
-static bool is_null(const uint8_t *id)
-{
-	static const uint8_t null[KMQ_ID_LEN];
-
-	return !memcmp(id, null, sizeof(null));
-}
-
 /* Does it take whatever comes next? */
 static bool takes_any(const struct kmq_get *g)
 {
 	return (!(g->match_options & MQMO_MATCH_MSG_ID) ||
-		is_null(g->md.msg_id)) &&
+		kmq_id_is_null(g->md.msg_id)) &&
 	       (!(g->match_options & MQMO_MATCH_CORREL_ID) ||
-		is_null(g->md.correl_id));
+		kmq_id_is_null(g->md.correl_id));
 }
 
 static bool same_kind(const struct kmq_read_ahead *a, const struct kmq_get *g)
@@ -77,7 +67,8 @@ static bool same_kind(const struct kmq_read_ahead *a, const struct kmq_get *g)
 }
 
 /* Nothing in it that the kernel would find fault with, now or this time. */
-static bool is_alike(const struct kmq_read_ahead *a, const struct kmq_get_call *call)
+static bool is_alike(const struct kmq_read_ahead *a,
+		     const struct kmq_get_call *call)
 {
 	const struct kmq_get *g = &call->get;
 
@@ -186,13 +177,12 @@ static void deliver(struct kmq_read_ahead *a, struct kmq_object *o,
 	       g->out_data_length);
 	if (unlikely(g->out_present))
 		call->ext = e->ext;
-	if (unlikely(o->ctx_id != a->sent_id &&
-		     !(g->out_present & KMQ_MD_CONTEXT)))
-		kmq_object_set_origin(o, &a->sent, a->sent_id);
+	kmq_get_restore_context(o, g, &a->sent, a->sent_id);
 }
 
-bool kmq_read_ahead_get(struct kmq_read_ahead *a, struct kmq_object *o,
-			struct kmq_get_call *call)
+/* Return: true if the get has been made; else nothing has happened. */
+static bool get_shown(struct kmq_read_ahead *a, struct kmq_object *o,
+		      struct kmq_get_call *call)
 {
 	uint32_t i;
 
@@ -209,8 +199,9 @@ bool kmq_read_ahead_get(struct kmq_read_ahead *a, struct kmq_object *o,
 	return true;
 }
 
-void kmq_read_ahead_made(struct kmq_read_ahead *a, const struct kmq_get_call *call,
-			 MQLONG comp_code)
+/* The kernel has made the get. */
+static void made(struct kmq_read_ahead *a, const struct kmq_get_call *call,
+		 MQLONG comp_code)
 {
 	const struct kmq_get *g = &call->get;
 
@@ -230,5 +221,19 @@ void kmq_read_ahead_made(struct kmq_read_ahead *a, const struct kmq_get_call *ca
 	a->gmo_version = g->gmo_version;
 	a->md_version = g->md_version;
 	/* Its identifiers are those of the message by now. */
-	a->alike = !(g->match_options & ~MATCH) && !g->flags;
+	a->alike = !(g->match_options & ~KMQ_PLAIN_MATCH) && !g->flags;
+}
+
+MQLONG kmq_read_ahead_run(struct kmq_get_call *call, struct kmq_object *object,
+			  PMQLONG reason)
+{
+	MQLONG comp_code;
+
+	if (likely(get_shown(object->read_ahead, object, call))) {
+		*reason = MQRC_NONE;
+		return MQCC_OK;
+	}
+	comp_code = kmq_get_run(call, object, reason);
+	made(object->read_ahead, call, comp_code);
+	return comp_code;
 }

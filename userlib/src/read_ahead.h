@@ -82,19 +82,8 @@ struct kmq_read_ahead {
 struct kmq_read_ahead *kmq_read_ahead_new(void);
 void kmq_read_ahead_free(struct kmq_read_ahead *ahead);
 
-/**
- * kmq_read_ahead_get() - claim the next message, if it is shown
- * @ahead: that of the object
- * @object: queue handle
- * @call: the get, prepared
- *
- * Return: true if the get has been made, with MQCC_OK; else nothing has happened.
- */
-bool kmq_read_ahead_get(struct kmq_read_ahead *ahead, struct kmq_object *object,
-			struct kmq_get_call *call);
-
-/* The kernel has made the get. */
-void kmq_read_ahead_made(struct kmq_read_ahead *ahead, const struct kmq_get_call *call,
-			 MQLONG comp_code);
+/* As kmq_get_run(), but the message is claimed if the window shows it. */
+MQLONG kmq_read_ahead_run(struct kmq_get_call *call, struct kmq_object *object,
+			  PMQLONG reason);
 
 #endif

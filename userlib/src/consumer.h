@@ -91,6 +91,10 @@ void kmq_consumer_free(struct kmq_control *ctl, struct kmq_consumer *consumer,
 void kmq_consumer_unwatch(struct kmq_consumer *consumer);
 void kmq_consumer_watch(struct kmq_conn *conn, struct kmq_consumer *consumer);
 
+/* Have inhibited gets signalled. Return: true if the get is to be repeated. */
+bool kmq_consumer_arm(const struct kmq_control *ctl, const struct kmq_conn *conn,
+		      struct kmq_consumer *consumer);
+
 /* Something may have come for it. */
 void kmq_consumer_ready(struct kmq_control *ctl, struct kmq_consumer *consumer);
 

@@ -8,7 +8,6 @@
  */
 #include "control.h"
 
-#include <signal.h>
 #include <stdlib.h>
 #include <sys/epoll.h>
 #include <unistd.h>
@@ -109,52 +108,6 @@ void kmq_control_wake(const struct kmq_control *ctl)
 	/* It cannot be full. */
 	n = write(ctl->event_fd, &one, sizeof(one));
 	(void)n;
-}
-
-/* The library's thread */
-
-/* Signals are for the threads of the program, but a fault has no choice. */
-static int thread_create(void *arg)
-{
-	pthread_attr_t attr;
-	sigset_t all, old;
-	pthread_t thread;
-	int err;
-
-	sigfillset(&all);
-	sigdelset(&all, SIGSEGV);
-	sigdelset(&all, SIGBUS);
-	sigdelset(&all, SIGFPE);
-	sigdelset(&all, SIGILL);
-	sigdelset(&all, SIGTRAP);
-	sigdelset(&all, SIGABRT);
-	pthread_attr_init(&attr);
-	pthread_attr_setdetachstate(&attr, PTHREAD_CREATE_DETACHED);
-	pthread_sigmask(SIG_SETMASK, &all, &old);
-	err = pthread_create(&thread, &attr, kmq_runner_thread, arg);
-	pthread_sigmask(SIG_SETMASK, &old, NULL);
-	pthread_attr_destroy(&attr);
-	return err;
-}
-
-MQLONG kmq_control_thread(struct kmq_conn *c)
-{
-	struct kmq_control *ctl = c->control;
-	void *arg;
-
-	if (ctl->thread)
-		return MQRC_NONE;
-	ctl->thread_number = kmq_thread_new();
-	arg = kmq_runner_thread_arg(c, c->item.handle, ctl->thread_number);
-	if (!arg)
-		return MQRC_STORAGE_NOT_AVAILABLE;
-	ctl->quit = false;
-	ctl->thread = true;
-	if (!thread_create(arg))
-		return MQRC_NONE;
-	ctl->thread = false;
-	free(arg);
-	return MQRC_RESOURCE_PROBLEM;
 }
 
 /* Starting */
@@ -461,20 +414,6 @@ static bool deregister_one(struct kmq_control *ctl, struct kmq_callback *call)
 	return call->routine.function;
 }
 
-/* The connection has been left: the event handler may be waiting for it. */
-static void end_thread(struct kmq_control *ctl)
-{
-	pthread_mutex_lock(&ctl->lock);
-	if (ctl->thread && ctl->thread_number == kmq_thread)
-		ctl->thread = false;
-	ctl->quit = true;
-	pthread_cond_broadcast(&ctl->changed);
-	kmq_control_wake(ctl);
-	while (ctl->thread)
-		pthread_cond_wait(&ctl->changed, &ctl->lock);
-	pthread_mutex_unlock(&ctl->lock);
-}
-
 /* Ready for another connection. */
 static void reset(struct kmq_control *ctl)
 {
@@ -517,7 +456,7 @@ bool kmq_control_close(struct kmq_conn *c, MQHCONN hconn, PMQLONG reason)
 			return false;
 	}
 	kmq_conn_leave(c);
-	end_thread(ctl);
+	kmq_control_end_thread(ctl);
 	if (!kmq_conn_reenter(c, hconn))
 		return false;
 	reset(ctl);

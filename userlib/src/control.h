@@ -120,6 +120,9 @@ void kmq_control_wake(const struct kmq_control *ctl);
 /* See to it that the library's thread exists: 2102. */
 MQLONG kmq_control_thread(struct kmq_conn *conn);
 
+/* Make it end, and wait for that unless it is the caller. */
+void kmq_control_end_thread(struct kmq_control *ctl);
+
 /**
  * kmq_control_halt() - stop consumption for an MQDISC on another thread
  * @hconn: number of the connection
@@ -154,9 +157,7 @@ bool kmq_control_close(struct kmq_conn *conn, MQHCONN hconn, PMQLONG reason);
  */
 bool kmq_runner_run(struct kmq_conn *conn, MQHCONN hconn, PMQLONG reason);
 
-/* What the library's thread does; @data is made by kmq_runner_thread_arg(). */
-void *kmq_runner_thread(void *data);
-void *kmq_runner_thread_arg(struct kmq_conn *conn, MQHCONN hconn,
-			    uint64_t number);
+/* The MQDISC of a callback, now that this has returned (O-DISC-3). */
+void kmq_runner_disconnect(struct kmq_conn *conn, MQHCONN hconn);
 
 #endif

@@ -381,15 +381,14 @@ static bool is_to_stop(struct kmq_control *ctl)
 	return stop;
 }
 
-/* The MQDISC of a callback, now that this has returned (O-DISC-3). */
-static void disconnect(struct run *r)
+void kmq_runner_disconnect(struct kmq_conn *conn, MQHCONN hconn)
 {
 	MQLONG comp_code, reason;
 
-	if (!kmq_conn_reenter(r->conn, r->hconn))
+	if (!kmq_conn_reenter(conn, hconn))
 		return;
-	if (kmq_control_close(r->conn, r->hconn, &reason))
-		kmq_conn_end(r->conn, &comp_code, &reason);
+	if (kmq_control_close(conn, hconn, &reason))
+		kmq_conn_end(conn, &comp_code, &reason);
 }
 
 /* The event handler on the library's thread ends before anything else runs. */
@@ -417,149 +416,7 @@ bool kmq_runner_run(struct kmq_conn *conn, MQHCONN hconn, PMQLONG reason)
 	} while (!finish(&r, reason));
 	if (over) {
 		*reason = MQRC_NONE;
-		disconnect(&r);
+		kmq_runner_disconnect(conn, hconn);
 	}
 	return !over;
-}
-
-/* The library's thread */
-
-struct thread_arg {
-	struct kmq_conn *conn;
-	MQHCONN hconn;
-	uint64_t number;
-};
-
-void *kmq_runner_thread_arg(struct kmq_conn *conn, MQHCONN hconn,
-			    uint64_t number)
-{
-	struct thread_arg *arg = malloc(sizeof(*arg));
-
-	if (arg)
-		*arg = (struct thread_arg){ conn, hconn, number };
-	return arg;
-}
-
-static bool next_event(struct kmq_control *ctl, struct kmq_callback *call)
-{
-	while (ctl->due)
-		if (kmq_event_call(ctl, kmq_event_take(ctl), call))
-			return true;
-	return false;
-}
-
-/*
- * Nothing is started: tell the event handler about the queue manager. The
- * thread that has the connection may be using it, so nothing of it is entered.
- */
-static void tell_handler(struct run *r)
-{
-	struct kmq_control *ctl = r->ctl;
-	struct kmq_callback call;
-
-	pthread_mutex_lock(&ctl->lock);
-	if (ctl->state != KMQ_STARTED && !ctl->quit) {
-		kmq_event_look(ctl, r->conn);
-		ctl->calling = next_event(ctl, &call);
-		if (ctl->due)
-			kmq_control_wake(ctl);
-	}
-	if (!ctl->calling) {
-		pthread_mutex_unlock(&ctl->lock);
-		return;
-	}
-	pthread_mutex_unlock(&ctl->lock);
-	make(r, &call);
-	if (!kmq_conn_exists(r->conn, r->hconn))
-		return;
-	pthread_mutex_lock(&ctl->lock);
-	ctl->calling = false;
-	pthread_cond_broadcast(&ctl->changed);
-	pthread_mutex_unlock(&ctl->lock);
-}
-
-enum duty { DUTY_RUN, DUTY_WATCH, DUTY_DISCONNECT, DUTY_QUIT };
-
-static enum duty next_duty(struct kmq_control *ctl, struct kmq_conn *conn)
-{
-	enum duty duty = DUTY_WATCH;
-
-	pthread_mutex_lock(&ctl->lock);
-	if (ctl->state == KMQ_STARTED && conn->runner == kmq_thread)
-		duty = DUTY_RUN;
-	else if (ctl->quit)
-		duty = DUTY_QUIT;
-	else if (ctl->disconnect && ctl->state != KMQ_STARTED)
-		duty = DUTY_DISCONNECT;
-	if (duty == DUTY_QUIT) {
-		ctl->thread = false;
-		pthread_cond_broadcast(&ctl->changed);
-	}
-	pthread_mutex_unlock(&ctl->lock);
-	return duty;
-}
-
-/* While another thread runs callbacks, what comes is for that one. */
-static void watch(struct run *r)
-{
-	struct kmq_control *ctl = r->ctl;
-	struct pollfd p[] = {
-		{ .fd = ctl->event_fd, .events = POLLIN },
-		{ .fd = r->conn->fd, .events = POLLPRI },
-	};
-	uint64_t runs, count;
-	ssize_t n;
-	bool mine;
-
-	pthread_mutex_lock(&ctl->lock);
-	runs = ctl->runs;
-	while (ctl->state == KMQ_STARTED && ctl->runs == runs && !ctl->quit &&
-	       r->conn->runner != kmq_thread)
-		pthread_cond_wait(&ctl->changed, &ctl->lock);
-	mine = ctl->state == KMQ_STARTED || ctl->quit;
-	pthread_mutex_unlock(&ctl->lock);
-	if (mine || poll(p, 2, -1) < 1)
-		return;
-	pthread_mutex_lock(&ctl->lock);
-	mine = ctl->state != KMQ_STARTED;
-	if (mine) {
-		/* It was the connection's file if there is nothing. */
-		n = read(ctl->event_fd, &count, sizeof(count));
-		(void)n;
-	}
-	pthread_mutex_unlock(&ctl->lock);
-	if (mine)
-		tell_handler(r);
-}
-
-void *kmq_runner_thread(void *data)
-{
-	struct thread_arg *arg = data;
-	struct run r = {
-		.conn = arg->conn,
-		.ctl = arg->conn->control,
-		.hconn = arg->hconn,
-	};
-	MQLONG reason;
-
-	kmq_thread = arg->number;
-	free(arg);
-	/* In the child of a fork that a callback made there is nothing left. */
-	while (kmq_conn_exists(r.conn, r.hconn)) {
-		switch (next_duty(r.ctl, r.conn)) {
-		case DUTY_RUN:
-			if (!kmq_runner_run(r.conn, r.hconn, &reason))
-				return NULL;
-			break;
-		case DUTY_WATCH:
-			watch(&r);
-			break;
-		case DUTY_DISCONNECT:
-			disconnect(&r);
-			return NULL;
-		case DUTY_QUIT:
-			return NULL;
-		}
-	}
-	return NULL;
 }

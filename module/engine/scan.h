@@ -12,7 +12,7 @@
  * @by_seq: it asked for @seq
  * @by_offset: it asked for @offset
  * @from: key at which it began
- * @upto: no message in the store with a key from @from and below this has these
+ * @end: no message in the store with a key from @from and below this has these
  *	numbers, unless it is of KMQ_KIND_HEAD
  *
  * No index serves such a search. As this stays true while messages come and go, it
@@ -24,7 +24,7 @@ struct kmq_scan {
 	bool by_seq;
 	bool by_offset;
 	u64 from;
-	u64 upto;
+	u64 end;
 };
 
 static inline bool kmq_scan_fits(const struct kmq_scan *scan,
@@ -38,9 +38,9 @@ static inline bool kmq_scan_fits(const struct kmq_scan *scan,
 static inline void kmq_scan_arrival(struct kmq_scan *scan,
 				    const struct kmq_msg *msg)
 {
-	if (unlikely(msg->key < scan->upto) && msg->key >= scan->from &&
+	if (unlikely(msg->key < scan->end) && msg->key >= scan->from &&
 	    kmq_scan_fits(scan, msg->member))
-		scan->upto = msg->key;
+		scan->end = msg->key;
 }
 
 #endif /* KMQ_SCAN_H */

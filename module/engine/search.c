@@ -210,7 +210,7 @@ static bool kmq_scan_serves(const struct kmq_scan *scan,
 	       scan->by_offset == !!(want->flags & KMQ_WANT_OFFSET) &&
 	       (!scan->by_seq || scan->seq == want->seq) &&
 	       (!scan->by_offset || scan->offset == want->offset) &&
-	       from >= scan->from && from <= scan->upto;
+	       from >= scan->from && from <= scan->end;
 }
 
 static struct kmq_msg *kmq_search_next(const struct kmq_store *store,
@@ -224,7 +224,7 @@ static struct kmq_msg *kmq_search_next(const struct kmq_store *store,
 	    !kmq_scan_serves(&store->scan, want, from))
 		return kmq_store_next(store, classes, from);
 	head = kmq_store_next(store, classes & heads, from);
-	other = kmq_store_next(store, classes & ~heads, store->scan.upto);
+	other = kmq_store_next(store, classes & ~heads, store->scan.end);
 	return !other || (head && head->key < other->key) ? head : other;
 }
 
@@ -251,7 +251,7 @@ bool kmq_search_scan(struct kmq_store *store, const struct kmq_search *want,
 			.by_seq = want->flags & KMQ_WANT_SEQ,
 			.by_offset = want->flags & KMQ_WANT_OFFSET,
 			.from = want->from,
-			.upto = want->from,
+			.end = want->from,
 		};
 	msg = kmq_search_next(store, want, classes, want->from);
 	if (!msg || !msg->member || kmq_scan_fits(scan, msg->member))
@@ -259,11 +259,11 @@ bool kmq_search_scan(struct kmq_store *store, const struct kmq_search *want,
 	head = kmq_store_next(store, classes & ~others, want->from);
 	for (; steps; steps--) {
 		/* Of any class: that of a message changes while it is there. */
-		msg = kmq_store_next(store, others, scan->upto);
+		msg = kmq_store_next(store, others, scan->end);
 		if (!msg || (head && head->key < msg->key) ||
 		    kmq_scan_fits(scan, msg->member))
 			return true;
-		scan->upto = msg->key + 1;
+		scan->end = msg->key + 1;
 		cond_resched();
 	}
 	return false;

@@ -61,6 +61,11 @@ struct kmq_msg *kmq_segment_next(const struct kmq_msg *msg)
 
 	if (length <= 0 || length > KMQ_MAX_OFFSET - member->offset)
 		return NULL;
+	/* Regular segments have a place each, and as a rule are neighbours. */
+	next = member->segments->irregular ? NULL : kmq_item_following(member);
+	if (next && next->segments == member->segments &&
+	    next->offset == member->offset + length)
+		return next->msg;
 	next = kmq_item_segment(member->group, member->segments,
 				member->offset + length, msg->md.feedback);
 	return next ? next->msg : NULL;

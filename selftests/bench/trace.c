@@ -83,6 +83,20 @@ static void trace_groups(void)
 	chan_close(&chan);
 }
 
+/* The only member of a group. */
+static void trace_member(void)
+{
+	struct chan chan;
+
+	chan_open(&chan, CHAN_KMQ, 64, 0);
+	chan.to.md.Version = MQMD_VERSION_2;
+	chan.from.md.Version = MQMD_VERSION_2;
+	id_make(chan.to.md.GroupId, 'G', 1);
+	chan.to.md.MsgFlags = MQMF_MSG_IN_GROUP | MQMF_LAST_MSG_IN_GROUP;
+	TRACE_PAIRS(14, q_put(&chan.to), q_get(&chan.from));
+	chan_close(&chan);
+}
+
 void run_trace(void)
 {
 	struct batch *batch;
@@ -106,5 +120,6 @@ void run_trace(void)
 	TRACE_TRIPS(11, CHAN_KMQ);
 	TRACE_TRIPS(12, CHAN_MQUEUE);
 	trace_groups();
+	trace_member();
 	trace_ordinary();
 }

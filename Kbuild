@@ -28,7 +28,7 @@ kmq-admin-y := $(addprefix admin/, \
 kmq-engine-y := $(addprefix engine/, \
 		class.o segments.o complete.o token.o askers.o names.o state.o clear.o \
 		msg.o msg_data.o context.o store.o group.o item.o chain.o search.o mark.o \
-		queue.o run.o handle.o filing.o wait.o dispatch.o cancel.o \
+		queue.o queue_lock.o arrival.o removal.o upkeep.o handle.o filing.o wait.o dispatch.o cancel.o \
 		signal.o take.o take_end.o overlay.o uow.o uow_end.o conn.o qmgr.o object.o watch.o \
 		window.o account.o owner.o)
 

@@ -14,6 +14,8 @@
 #include "engine/names.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
+#include "engine/queue_lock.h"
+#include "engine/upkeep.h"
 
 /**
  * kmq_admin_create_locked - make a queue

@@ -21,6 +21,7 @@
 #include "engine/context.h"
 #include "engine/handle.h"
 #include "engine/names.h"
+#include "engine/queue_lock.h"
 #include "engine/signal.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"

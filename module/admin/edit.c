@@ -13,6 +13,7 @@
 #include "engine/names.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
+#include "engine/queue_lock.h"
 
 /* A model always leads to a dynamic queue, and nothing else makes one. */
 static u32 kmq_admin_check_attrs(s32 q_type,

@@ -16,6 +16,7 @@
 #include "engine/names.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
+#include "engine/queue_lock.h"
 #include "engine/state.h"
 
 static u32 kmq_admin_define_object(struct kmq_qmgr *qmgr,

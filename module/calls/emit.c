@@ -17,9 +17,11 @@
 #include "calls/emit.h"
 #include "calls/xmit.h"
 #include "common/mqi.h"
+#include "engine/arrival.h"
 #include "engine/context.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
+#include "engine/queue_lock.h"
 #include "engine/uow.h"
 
 #define KMQ_DLH_LENGTH	172

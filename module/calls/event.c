@@ -17,6 +17,7 @@
 #include "engine/context.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
+#include "engine/queue_lock.h"
 #include "engine/uow.h"
 
 #define KMQ_PCF_MAX	512

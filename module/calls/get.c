@@ -16,7 +16,10 @@
 #include "engine/clear.h"
 #include "engine/mark.h"
 #include "engine/queue.h"
+#include "engine/queue_lock.h"
 #include "engine/signal.h"
+#include "engine/take_end.h"
+#include "engine/upkeep.h"
 
 static bool kmq_get_reserve_mark(struct kmq_get_run *run,
 				 enum kmq_mark_kind kind, u32 option)

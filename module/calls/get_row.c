@@ -10,7 +10,7 @@
 #include "calls/get_finish.h"
 #include "calls/get_row.h"
 #include "calls/get_want.h"
-#include "engine/run.h"
+#include "engine/removal.h"
 #include "engine/take_end.h"
 
 /* Steps that come to the same for each message. */

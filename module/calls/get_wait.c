@@ -8,6 +8,7 @@
 #include "calls/get_wait.h"
 #include "common/limits.h"
 #include "engine/queue.h"
+#include "engine/queue_lock.h"
 #include "engine/signal.h"
 
 /* Why a wait has ended without a message. */

@@ -13,6 +13,7 @@
 #include "engine/object.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
+#include "engine/queue_lock.h"
 
 /**
  * kmq_attrs_counts_valid - check the counts of MQINQ or MQSET (O-INQ-2)

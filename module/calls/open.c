@@ -14,6 +14,7 @@
 #include "common/limits.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
+#include "engine/queue_lock.h"
 
 #define KMQ_OO_INPUT	(MQOO_INPUT_AS_Q_DEF | MQOO_INPUT_SHARED | \
 			 MQOO_INPUT_EXCLUSIVE)
@@ -138,7 +139,7 @@ static u32 kmq_open_handle(struct kmq_open_call *call, struct kmq_queue *queue,
 	struct kmq_handle *handle;
 	u32 reason;
 
-	handle = kmq_handle_alloc(conn, queue, may);
+	handle = kmq_conn_new_handle(conn, queue, may);
 	if (!handle)
 		return MQRC_STORAGE_NOT_AVAILABLE;
 	handle->options = call->cmd->options;
@@ -154,7 +155,7 @@ static u32 kmq_open_handle(struct kmq_open_call *call, struct kmq_queue *queue,
 	if (reason == MQRC_HANDLE_NOT_AVAILABLE)
 		kmq_handle_close(handle);
 	if (reason)
-		kmq_handle_free(handle);
+		kmq_conn_free_handle(handle);
 	return reason;
 }
 
@@ -256,7 +257,7 @@ static u32 kmq_open_routed(struct kmq_open_call *call, u32 may,
 	reason = kmq_open_keep_route(call, route);
 	if (reason) {
 		kmq_handle_close(call->handle);
-		kmq_handle_free(call->handle);
+		kmq_conn_free_handle(call->handle);
 		call->handle = NULL;
 		return reason;
 	}

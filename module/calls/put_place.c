@@ -9,9 +9,10 @@
 #include "calls/put_make.h"
 #include "calls/put_place.h"
 #include "common/limits.h"
+#include "engine/arrival.h"
+#include "engine/dispatch.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
-#include "engine/run.h"
 #include "engine/watch.h"
 
 /*

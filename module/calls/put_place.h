@@ -4,8 +4,10 @@
 
 #include "calls/call.h"
 #include "calls/put.h"
+#include "engine/arrival.h"
+#include "engine/dispatch.h"
 #include "engine/queue.h"
-#include "engine/run.h"
+#include "engine/queue_lock.h"
 
 /*
  * MQPUT, place: messages that have been made get their places, all of them under

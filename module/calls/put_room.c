@@ -6,6 +6,7 @@
 #include "calls/put.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
+#include "engine/queue_lock.h"
 
 /* The limits may be lowered below what is there. */
 static u32 kmq_room_left(u32 limit, u32 used)

@@ -21,6 +21,7 @@
 #include "engine/object.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
+#include "engine/queue_lock.h"
 #include "engine/uow.h"
 
 #define KMQ_TM_LENGTH	684

@@ -4,9 +4,10 @@
 
 #include <linux/ktime.h>
 #include <linux/sched.h>
+#include "engine/arrival.h"
 #include "engine/overlay.h"
 #include "engine/queue.h"
-#include "engine/run.h"
+#include "engine/removal.h"
 #include "engine/take.h"
 
 /*

@@ -8,7 +8,11 @@
  */
 #include <linux/sched.h>
 #include "engine/clear.h"
+#include "engine/dispatch.h"
 #include "engine/queue.h"
+#include "engine/queue_lock.h"
+#include "engine/removal.h"
+#include "engine/upkeep.h"
 
 /**
  * kmq_queue_clear_some_locked - discard some of the messages that are to go

@@ -15,6 +15,7 @@
 #include "engine/owner.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
+#include "engine/queue_lock.h"
 
 static void kmq_conn_orphaned(struct kmq_owned *owned)
 {
@@ -340,7 +341,7 @@ static void kmq_conn_free_dropped(struct kmq_conn *conn)
 	llist_for_each_entry_safe(handle, next, llist_del_all(&conn->dropped),
 				  dropped_link) {
 		kmq_handle_close(handle);
-		kmq_handle_free(handle);
+		kmq_conn_free_handle(handle);
 	}
 }
 

@@ -142,6 +142,26 @@ static inline struct kmq_conn *kmq_conn_get(struct kmq_conn *conn)
 	return conn;
 }
 
+/* kmq_handle_alloc(), with the reference to its connection. */
+static inline struct kmq_handle *
+kmq_conn_new_handle(struct kmq_conn *conn, struct kmq_queue *queue, u32 may)
+{
+	struct kmq_handle *handle = kmq_handle_alloc(conn, queue, may);
+
+	if (handle)
+		kmq_conn_get(conn);
+	return handle;
+}
+
+/* kmq_handle_free(), likewise. */
+static inline void kmq_conn_free_handle(struct kmq_handle *handle)
+{
+	struct kmq_conn *conn = handle->conn;
+
+	kmq_handle_free(handle);
+	kmq_conn_put(conn);
+}
+
 /* Has it as many handles as it may have? (2017) */
 static inline bool kmq_conn_is_full(const struct kmq_conn *conn)
 {

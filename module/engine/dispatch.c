@@ -17,6 +17,7 @@
 #include "engine/askers.h"
 #include "engine/choose.h"
 #include "engine/complete.h"
+#include "engine/dispatch.h"
 #include "engine/handle.h"
 #include "engine/item.h"
 #include "engine/signal.h"
@@ -373,4 +374,27 @@ struct task_struct *kmq_waiters_pass_locked(struct kmq_queue *queue,
 	if (!waiter || !kmq_take_new_locked(queue, waiter->take, msg, priority))
 		return NULL;
 	return kmq_waiter_end_locked(queue, waiter, KMQ_WAIT_SERVED);
+}
+
+/**
+ * kmq_queue_offer_locked - offer messages that became visible to those who wait
+ * @queue: the queue, locked
+ * @msgs: messages in the store, by kmq_msg.link; empty afterwards
+ *
+ * A message that a waiter takes leaves the list by itself, whether it was its
+ * turn or it came along with another one.
+ */
+void kmq_queue_offer_locked(struct kmq_queue *queue, struct list_head *msgs)
+{
+	lockdep_assert_held(&queue->lock);
+	while (!list_empty(msgs)) {
+		struct kmq_msg *msg =
+			list_first_entry(msgs, struct kmq_msg, link);
+
+		list_del_init(&msg->link);
+		kmq_waiters_ask_locked(queue, msg);
+		cond_resched();
+	}
+	if (unlikely(!list_empty(&queue->store.changed)))
+		kmq_waiters_settle_locked(queue);
 }

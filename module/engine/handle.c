@@ -4,17 +4,20 @@
  */
 #include <linux/sched.h>
 #include <linux/slab.h>
+#include "engine/arrival.h"
 #include "engine/conn.h"
 #include "engine/context.h"
+#include "engine/dispatch.h"
 #include "engine/handle.h"
 #include "engine/mark.h"
+#include "engine/queue_lock.h"
 #include "engine/signal.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
 
 /**
  * kmq_handle_alloc - make a handle
- * @conn: connection
+ * @conn: connection; the caller has a reference for it, see kmq_conn_new_handle()
  * @queue: queue
  * @may: KMQ_MAY_*
  *
@@ -30,7 +33,7 @@ struct kmq_handle *kmq_handle_alloc(struct kmq_conn *conn,
 
 	if (!handle)
 		return NULL;
-	handle->conn = kmq_conn_get(conn);
+	handle->conn = conn;
 	handle->queue = kmq_queue_get(queue);
 	handle->named = kmq_queue_get(queue);
 	handle->may = may;
@@ -316,6 +319,5 @@ void kmq_handle_free(struct kmq_handle *handle)
 		atomic_dec(&handle->named->named_by);
 	kmq_queue_put(handle->named);
 	kmq_queue_put(handle->queue);
-	kmq_conn_put(handle->conn);
 	kfree(handle);
 }

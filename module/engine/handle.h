@@ -190,12 +190,4 @@ bool kmq_handle_unlock_locked(struct kmq_handle *handle);
 void kmq_handle_release_locked(struct kmq_handle *handle,
 			       struct list_head *msgs);
 
-#define kmq_handle_of_node(node) \
-	rb_entry_safe(node, struct kmq_handle, queue_node)
-
-/* All handles of a queue, which is locked, in the order of their numbers. */
-#define kmq_for_each_handle(handle, queue)				\
-	for (handle = kmq_handle_of_node((queue)->handles.first); handle; \
-	     handle = kmq_handle_of_node(rb_next(&(handle)->queue_node)))
-
 #endif /* KMQ_HANDLE_H */

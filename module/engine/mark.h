@@ -5,9 +5,7 @@
 #include <linux/list.h>
 #include <linux/types.h>
 #include "engine/msg.h"
-
-struct kmq_handle;
-struct kmq_queue;
+#include "engine/queue.h"
 
 /**
  * struct kmq_mark - a browse mark on a message (G-MRK)
@@ -35,5 +33,14 @@ void kmq_mark_del(struct kmq_queue *queue, struct kmq_mark *mark);
 void kmq_marks_drop(struct kmq_queue *queue, struct kmq_msg *msg);
 bool kmq_marks_drop_some(struct kmq_queue *queue, struct list_head *marks);
 u64 kmq_mark_skip(struct kmq_handle *handle, u64 from);
+
+void kmq_mark_arrival_below(struct kmq_queue *queue, u64 key);
+
+/* A message came into the store. */
+static inline void kmq_mark_arrival(struct kmq_queue *queue, u64 key)
+{
+	if (unlikely(key <= queue->mark_floor[kmq_key_rank(key)]))
+		kmq_mark_arrival_below(queue, key);
+}
 
 #endif /* KMQ_MARK_H */

@@ -7,6 +7,7 @@
 #include "engine/names.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
+#include "engine/queue_lock.h"
 #include "engine/watch.h"
 
 static int kmq_queue_name_compare(const u8 *name, const struct rb_node *node)

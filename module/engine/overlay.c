@@ -9,6 +9,7 @@
 #include "engine/mark.h"
 #include "engine/overlay.h"
 #include "engine/queue.h"
+#include "engine/removal.h"
 #include "engine/search.h"
 #include "engine/take.h"
 #include "engine/uow.h"

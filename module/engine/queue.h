@@ -160,8 +160,6 @@ struct kmq_queue {
 	struct device *dev;
 } ____cacheline_aligned;
 
-struct kmq_queue *kmq_queue_alloc(struct kmq_qmgr *qmgr, const u8 *name,
-				  s32 type, const struct kmq_queue_attrs *attrs);
 void kmq_queue_put(struct kmq_queue *queue);
 int kmq_queue_reaper_create(void);
 void kmq_queue_reaper_destroy(void);
@@ -170,74 +168,6 @@ static inline struct kmq_queue *kmq_queue_get(struct kmq_queue *queue)
 {
 	kref_get(&queue->ref);
 	return queue;
-}
-
-/**
- * kmq_queue_lock - lock a queue, to do with it whatever is to be done
- * @queue: the queue; to be unlocked by mutex_unlock() of its lock
- *
- * No window is open afterwards.
- */
-static inline void kmq_queue_lock(struct kmq_queue *queue)
-{
-	lockdep_assert_not_held(&queue->qmgr->names);
-	mutex_lock(&queue->lock);
-	if (unlikely(queue->window))
-		kmq_window_revoke_locked(queue);
-}
-
-/* Likewise, unless that would mean to wait: then it returns false. */
-static inline bool kmq_queue_trylock(struct kmq_queue *queue)
-{
-	if (!mutex_trylock(&queue->lock))
-		return false;
-	if (unlikely(queue->window))
-		kmq_window_revoke_locked(queue);
-	return true;
-}
-
-/**
- * kmq_queue_lock_keep_window - lock a queue, to look at it or to add to it
- * @queue: the queue; to be unlocked by mutex_unlock() of its lock
- *
- * For who takes, locks and marks nothing that is there, and changes nothing
- * that a get asks about. A window stays open unless a message comes in front of
- * its end: what has been claimed so far is off the queue, more may be claimed at
- * any moment.
- */
-static inline void kmq_queue_lock_keep_window(struct kmq_queue *queue)
-{
-	lockdep_assert_not_held(&queue->qmgr->names);
-	mutex_lock(&queue->lock);
-	if (unlikely(queue->window))
-		kmq_window_settle_locked(queue);
-}
-
-/* CurrentQDepth, of a queue that is not locked. */
-static inline u32 kmq_queue_depth_now(struct kmq_queue *queue)
-{
-	if (unlikely(READ_ONCE(queue->window))) {
-		kmq_queue_lock_keep_window(queue);
-		mutex_unlock(&queue->lock);
-	}
-	return READ_ONCE(queue->depth);
-}
-
-/* Messages come to a place, before they are there. */
-static inline void kmq_window_arrival_locked(struct kmq_queue *queue, u64 key,
-					     u32 count)
-{
-	if (unlikely(queue->window))
-		kmq_window_check_locked(queue, key, count);
-}
-
-void kmq_mark_arrival_below(struct kmq_queue *queue, u64 key);
-
-/* A message came into the store. */
-static inline void kmq_mark_arrival(struct kmq_queue *queue, u64 key)
-{
-	if (unlikely(key <= queue->mark_floor[kmq_key_rank(key)]))
-		kmq_mark_arrival_below(queue, key);
 }
 
 /* The memory of a message is, or is no longer, the queue's. */
@@ -274,23 +204,15 @@ static inline void kmq_queue_uncount(struct kmq_queue *queue,
 					   EPOLLOUT | EPOLLWRNORM);
 }
 
-void kmq_queue_admit_locked(struct kmq_queue *queue, struct kmq_msg *msg,
-			    int priority);
-void kmq_queue_pass_locked(struct kmq_queue *queue, struct kmq_msg *msg,
-			   int priority, bool syncpoint);
-void kmq_queue_insert_locked(struct kmq_queue *queue, struct kmq_msg *msg);
-void kmq_queue_offer_locked(struct kmq_queue *queue, struct list_head *msgs);
-void kmq_queue_expire_locked(struct kmq_queue *queue, struct kmq_msg *msg);
-void kmq_queue_expire_until_locked(struct kmq_queue *queue, u64 now);
-void kmq_queue_report_expired(struct kmq_queue *queue);
-void kmq_queue_discard_locked(struct kmq_queue *queue, struct kmq_msg *msg);
-void kmq_queue_detach_locked(struct kmq_queue *queue, struct kmq_msg *msg);
-void kmq_queue_leave_group(struct kmq_queue *queue, struct kmq_msg *msg);
-void kmq_queue_forget_locked(struct kmq_queue *queue, struct kmq_msg *msg);
-void kmq_queue_retire_locked(struct kmq_queue *queue, struct kmq_msg *msg,
-			     struct kmq_msg **spares);
-void kmq_queue_purge_locks_locked(struct kmq_queue *queue);
-void kmq_queue_purge_locked(struct kmq_queue *queue);
+void kmq_queue_sweep_within(struct kmq_queue *queue, unsigned long delay);
 void kmq_queue_sweep_later(struct kmq_queue *queue);
+
+#define kmq_handle_of_node(node) \
+	rb_entry_safe(node, struct kmq_handle, queue_node)
+
+/* All handles of a queue, which is locked, in the order of their numbers. */
+#define kmq_for_each_handle(handle, queue)				\
+	for (handle = kmq_handle_of_node((queue)->handles.first); handle; \
+	     handle = kmq_handle_of_node(rb_next(&(handle)->queue_node)))
 
 #endif /* KMQ_QUEUE_H */

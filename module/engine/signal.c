@@ -8,6 +8,7 @@
 #include "common/compat.h"
 #include "engine/account.h"
 #include "engine/handle.h"
+#include "engine/queue_lock.h"
 #include "engine/signal.h"
 #include "engine/queue.h"
 

@@ -7,6 +7,7 @@
 #include "engine/names.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
+#include "engine/queue_lock.h"
 #include "engine/state.h"
 
 /* End waits that the state of the queue manager does not allow. */

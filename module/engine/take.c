@@ -16,7 +16,7 @@
 #include "engine/complete.h"
 #include "engine/handle.h"
 #include "engine/mark.h"
-#include "engine/run.h"
+#include "engine/removal.h"
 #include "engine/segments.h"
 #include "engine/signal.h"
 #include "engine/overlay.h"

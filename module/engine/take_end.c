@@ -4,8 +4,12 @@
  * Neither needs memory.
  */
 #include <linux/sched.h>
+#include "engine/arrival.h"
+#include "engine/dispatch.h"
 #include "engine/handle.h"
 #include "engine/mark.h"
+#include "engine/queue_lock.h"
+#include "engine/removal.h"
 #include "engine/signal.h"
 #include "engine/take_end.h"
 #include "engine/uow.h"
@@ -165,4 +169,20 @@ void kmq_take_end_browse(struct kmq_queue *queue, struct kmq_take *take,
 		if (i >= KMQ_ROW_MAX)
 			cond_resched();
 	}
+}
+
+/**
+ * kmq_queue_leave_group - a message that was got has no more to do with its group
+ * @queue: its queue, not locked
+ * @msg: message outside the store that will not come back
+ *
+ * The lock is taken only for the last message of a group.
+ */
+void kmq_queue_leave_group(struct kmq_queue *queue, struct kmq_msg *msg)
+{
+	if (!msg->member || kmq_group_leave(msg))
+		return;
+	kmq_queue_lock_keep_window(queue);
+	kmq_group_detach(&queue->store, msg);
+	mutex_unlock(&queue->lock);
 }

@@ -3,6 +3,7 @@
 #define KMQ_TAKE_END_H
 
 #include "engine/choose.h"
+#include "engine/dispatch.h"
 #include "engine/queue.h"
 #include "engine/take.h"
 
@@ -25,6 +26,7 @@ kmq_take_try_locked(struct kmq_queue *queue, struct kmq_take *take,
 	return result;
 }
 
+void kmq_queue_leave_group(struct kmq_queue *queue, struct kmq_msg *msg);
 void kmq_take_restore(struct kmq_queue *queue, struct kmq_take *take, u32 first);
 void kmq_take_keep_all(struct kmq_queue *queue, struct kmq_take *take);
 void kmq_take_end_browse(struct kmq_queue *queue, struct kmq_take *take, bool ok);

@@ -9,8 +9,12 @@
 #include <linux/limits.h>
 #include <linux/sched.h>
 #include <linux/slab.h>
+#include "engine/arrival.h"
+#include "engine/dispatch.h"
 #include "engine/handle.h"
 #include "engine/queue.h"
+#include "engine/queue_lock.h"
+#include "engine/removal.h"
 #include "engine/uow.h"
 
 /* So many of the messages that a commit ends are kept for the next puts. */

@@ -33,6 +33,7 @@
 #include "engine/askers.h"
 #include "engine/handle.h"
 #include "engine/queue.h"
+#include "engine/queue_lock.h"
 #include "engine/search.h"
 #include "engine/wait.h"
 

@@ -140,12 +140,6 @@ void kmq_waiter_wake_locked(struct kmq_queue *queue, struct kmq_waiter *waiter,
 			    int state);
 void kmq_waiter_owns_locked(struct kmq_queue *queue, struct kmq_waiter *waiter);
 
-struct task_struct *kmq_waiters_pass_locked(struct kmq_queue *queue,
-					    struct kmq_msg *msg, int priority);
-void kmq_waiters_ask_locked(struct kmq_queue *queue, struct kmq_msg *msg);
-void kmq_waiters_settle_locked(struct kmq_queue *queue);
-void kmq_waiters_offer_locked(struct kmq_queue *queue, struct kmq_msg *msg);
-
 void kmq_waiters_cancel_locked(struct kmq_queue *queue, enum kmq_cancel why);
 void kmq_waiters_cancel_named_locked(struct kmq_queue *queue,
 				     const struct kmq_queue *named,

@@ -16,7 +16,7 @@
 #include "engine/handle.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
-#include "engine/run.h"
+#include "engine/queue_lock.h"
 #include "engine/uow.h"
 #include "engine/window.h"
 
@@ -92,73 +92,6 @@ void kmq_window_free(struct kmq_window *window)
 	kfree(window);
 }
 
-/* How many messages have been claimed, by what the word says. */
-static u32 kmq_window_claimed(const struct kmq_window *window, u64 word)
-{
-	u32 settled = READ_ONCE(window->settled);
-
-	if (word >> KMQ_WINDOW_NUMBER_SHIFT != READ_ONCE(window->number))
-		return settled;
-	return clamp_t(u32, word & KMQ_WINDOW_CLAIMED, settled,
-		       READ_ONCE(window->count));
-}
-
-/* Messages that have been claimed leave the queue. */
-static void kmq_window_take(struct kmq_queue *queue, struct kmq_window *window,
-			    u32 claimed)
-{
-	struct kmq_msg **msgs = window->msgs + window->settled;
-	struct kmq_uow_queue *part = window->part;
-	u32 i, count = claimed - window->settled;
-
-	if (!count)
-		return;
-	kmq_run_take_locked(queue, msgs, count, part);
-	queue->last_get_time = ktime_get_coarse_real_ns();
-	WRITE_ONCE(window->settled, claimed);
-	if (!part) {
-		kmq_msg_spares_put(&queue->spares,
-				   kmq_msg_retire_run(msgs, count));
-		return;
-	}
-	for (i = 0; i < count; i++)
-		list_add_tail(&msgs[i]->link, &part->claimed);
-	part->claimed_count += count;
-	atomic_add(count, &window->handle->conn->uow.claimed);
-}
-
-/**
- * kmq_window_settle_locked - take what has been claimed off the queue
- * @queue: the queue, locked; it has a window
- */
-void kmq_window_settle_locked(struct kmq_queue *queue)
-{
-	struct kmq_window *window = queue->window;
-
-	lockdep_assert_held(&queue->lock);
-	kmq_window_take(queue, window,
-			kmq_window_claimed(window,
-					   atomic64_read(window->word)));
-}
-
-/**
- * kmq_window_revoke_locked - end the window of a queue
- * @queue: the queue, locked; it has a window
- *
- * What has been claimed is taken off, the rest is as if it had never been in it.
- */
-void kmq_window_revoke_locked(struct kmq_queue *queue)
-{
-	struct kmq_window *window = queue->window;
-	/* (B) in window.h */
-	u64 word = atomic64_fetch_or(KMQ_WINDOW_REVOKED, window->word);
-
-	lockdep_assert_held(&queue->lock);
-	kmq_window_take(queue, window, kmq_window_claimed(window, word));
-	WRITE_ONCE(queue->window, NULL);
-	WRITE_ONCE(window->part, NULL);
-}
-
 /**
  * kmq_window_open_locked - let a program claim messages
  * @window: window of a handle of the queue, which is locked and has none
@@ -214,23 +147,6 @@ void kmq_window_close(struct kmq_window *window)
 	if (queue->window == window)
 		kmq_window_revoke_locked(queue);
 	mutex_unlock(&queue->lock);
-}
-
-/**
- * kmq_window_check_locked - messages are coming to a queue that has a window
- * @queue: the queue, locked
- * @key: key of the first one, which is not in the store yet
- * @count: how many will count for the depth in addition
- *
- * One that belongs in front of the end of the window ends it. So does one that
- * makes the queue full: whoever waits until it is not has to be told at once
- * when a message is got, and who looks whether it is does so without the lock.
- */
-void kmq_window_check_locked(struct kmq_queue *queue, u64 key, u32 count)
-{
-	if (key < queue->window->last_key ||
-	    queue->depth + count >= queue->attrs.max_q_depth)
-		kmq_window_revoke_locked(queue);
 }
 
 /**

@@ -10,9 +10,9 @@
 #include "common/user.h"
 #include "engine/queue.h"
 #include "engine/token.h"
+#include "entry/binding.h"
 #include "entry/ext.h"
 #include "entry/get_ioctl.h"
-#include "entry/queue_file.h"
 
 /**
  * struct kmq_user_run - gets from user space

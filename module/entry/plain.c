@@ -20,7 +20,7 @@
 #include "engine/msg.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
-#include "entry/queue_file.h"
+#include "entry/binding.h"
 
 static int kmq_plain_errno(u32 reason, bool nonblocking)
 {

@@ -20,6 +20,7 @@
 #include "engine/qmgr.h"
 #include "engine/queue.h"
 #include "entry/alternate.h"
+#include "entry/binding.h"
 #include "entry/ext.h"
 #include "entry/ioctl.h"
 #include "entry/queue_file.h"

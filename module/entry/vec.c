@@ -12,9 +12,9 @@
 #include "common/limits.h"
 #include "common/user.h"
 #include "engine/queue.h"
+#include "entry/binding.h"
 #include "entry/get_ioctl.h"
 #include "entry/ioctl.h"
-#include "entry/queue_file.h"
 
 /* Entries of a run. */
 #define KMQ_VEC_RUN	KMQ_ROW_MAX

@@ -14,8 +14,8 @@
 #include "common/user.h"
 #include "engine/handle.h"
 #include "engine/window.h"
+#include "entry/binding.h"
 #include "entry/ioctl.h"
-#include "entry/queue_file.h"
 
 static int kmq_window_file_mmap(struct file *file, struct vm_area_struct *vma)
 {

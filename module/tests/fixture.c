@@ -82,7 +82,7 @@ void kmq_fix_exit(struct kunit *test)
 		if (fix->conns[i])
 			kmq_conn_break(fix->conns[i]);
 	for (i = 0; i < fix->handle_count; i++)
-		kmq_handle_free(fix->handles[i]);
+		kmq_conn_free_handle(fix->handles[i]);
 	for (i = 0; i < KMQ_FIX_QUEUES; i++) {
 		struct kmq_queue *queue = fix->queues[i];
 
@@ -135,7 +135,7 @@ struct kmq_handle *kmq_fix_open(struct kunit *test, int conn, int queue,
 	struct kmq_handle *handle;
 
 	KUNIT_ASSERT_LT(test, fix->handle_count, KMQ_FIX_HANDLES);
-	handle = kmq_handle_alloc(c, q, may);
+	handle = kmq_conn_new_handle(c, q, may);
 	KUNIT_ASSERT_NOT_NULL(test, handle);
 	fix->handles[fix->handle_count++] = handle;
 	list_add_tail(&handle->conn_link, &c->handles);

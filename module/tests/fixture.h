@@ -10,12 +10,17 @@
 #include <linux/slab.h>
 #include "common/limits.h"
 #include "common/mqi.h"
+#include "engine/arrival.h"
 #include "engine/conn.h"
+#include "engine/dispatch.h"
 #include "engine/handle.h"
+#include "engine/mark.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
-#include "engine/run.h"
+#include "engine/queue_lock.h"
+#include "engine/removal.h"
 #include "engine/take_end.h"
+#include "engine/upkeep.h"
 
 #define KMQ_FIX_QUEUES	3
 #define KMQ_FIX_HANDLES	12

@@ -5,7 +5,6 @@
  */
 #include "common/id.h"
 #include "engine/context.h"
-#include "engine/run.h"
 #include "engine/store.h"
 #include "fixture.h"
 

@@ -4,7 +4,6 @@
  * messages, whatever it has written into its word.
  */
 #include "engine/names.h"
-#include "engine/run.h"
 #include "engine/state.h"
 #include "engine/store.h"
 #include "engine/window.h"

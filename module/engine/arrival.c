@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: GPL-2.0
+/*
+ * Arrival: messages get their places on a queue, and come into its store.
+ */
+#include "engine/arrival.h"
+#include "engine/mark.h"
+
+/* A message gets its place and counts as put. */
+static void kmq_queue_arrive(struct kmq_queue *queue, struct kmq_msg *msg,
+			     int priority)
+{
+	if (queue->attrs.msg_delivery_sequence == KMQ_DELIVERY_FIFO)
+		priority = queue->attrs.def_priority;
+	msg->queue = queue;
+	msg->key = kmq_key(priority, ++queue->last_arrival);
+	queue->total_puts++;
+	queue->last_put_time = msg->put_time;
+}
+
+/**
+ * kmq_queue_admit_locked - give a new message its place
+ * @queue: the queue, locked
+ * @msg: filled message that nobody else knows, prepared if it has a group part
+ * @priority: its priority, 0..9
+ *
+ * The place is fixed now and for good (M-PRI-3, M-PRI-4). The message counts
+ * for the depth; the caller inserts it or gives it to a unit of work.
+ */
+void kmq_queue_admit_locked(struct kmq_queue *queue, struct kmq_msg *msg,
+			    int priority)
+{
+	lockdep_assert_held(&queue->lock);
+	kmq_queue_arrive(queue, msg, priority);
+	kmq_window_arrival_locked(queue, msg->key, 1);
+	if (msg->member)
+		kmq_group_attach(&queue->store, msg);
+	kmq_queue_count(queue, msg);
+	kmq_queue_charge(queue, msg);
+}
+
+/**
+ * kmq_queue_pass_locked - a new message goes straight to the getter it is for
+ * @queue: the queue, locked
+ * @msg: filled message without a group part that nobody else knows; TAKEN
+ *	afterwards
+ * @priority: its priority, 0..9
+ * @syncpoint: it will be part of the getter's unit of work
+ *
+ * What kmq_queue_admit_locked() and kmq_take_off_locked() come to when nothing
+ * happens between them. It has its place, should it have to come back.
+ */
+void kmq_queue_pass_locked(struct kmq_queue *queue, struct kmq_msg *msg,
+			   int priority, bool syncpoint)
+{
+	lockdep_assert_held(&queue->lock);
+	kmq_queue_arrive(queue, msg, priority);
+	msg->state = KMQ_MSG_TAKEN;
+	queue->total_gets++;
+	/* Just now, but others may have got something since. */
+	queue->last_get_time = max(queue->last_get_time, msg->put_time);
+	if (!syncpoint)
+		return;
+	queue->uncommitted_gets++;
+	kmq_queue_charge(queue, msg);
+}
+
+/**
+ * kmq_queue_insert_locked - put a message into the store, at its place
+ * @queue: the queue, locked
+ * @msg: message that has its place
+ *
+ * Those who wait must be offered it afterwards, kmq_queue_offer_locked().
+ */
+void kmq_queue_insert_locked(struct kmq_queue *queue, struct kmq_msg *msg)
+{
+	lockdep_assert_held(&queue->lock);
+	kmq_window_arrival_locked(queue, msg->key, 0);
+	kmq_store_add(&queue->store, msg);
+	kmq_mark_arrival(queue, msg->key);
+	if (msg->deadline)
+		kmq_queue_sweep_later(queue);
+}

@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: GPL-2.0 */
+#ifndef KMQ_ARRIVAL_H
+#define KMQ_ARRIVAL_H
+
+#include "engine/mark.h"
+#include "engine/queue.h"
+#include "engine/queue_lock.h"
+
+void kmq_queue_admit_locked(struct kmq_queue *queue, struct kmq_msg *msg,
+			    int priority);
+void kmq_queue_pass_locked(struct kmq_queue *queue, struct kmq_msg *msg,
+			   int priority, bool syncpoint);
+void kmq_queue_insert_locked(struct kmq_queue *queue, struct kmq_msg *msg);
+
+/* Messages come to a place, before they are there. */
+static inline void kmq_window_arrival_locked(struct kmq_queue *queue, u64 key,
+					     u32 count)
+{
+	if (unlikely(queue->window))
+		kmq_window_check_locked(queue, key, count);
+}
+
+/**
+ * kmq_run_admit_locked - give messages their places, one behind the other
+ * @queue: the queue, locked; it has room for all of them
+ * @msgs: filled messages that nobody else knows, of the same priority and deadline
+ * @count: how many, at least 1
+ * @priority: their priority, 0..9
+ * @pending: they wait for the commit, else they become visible
+ *
+ * Comes to what kmq_put_admit() does for one after the other. Messages that are
+ * visible must be offered to those who wait.
+ */
+static __always_inline void
+kmq_run_admit_locked(struct kmq_queue *queue, struct kmq_msg **msgs,
+		     u32 count, int priority, bool pending)
+{
+	u64 key;
+	u32 i;
+
+	lockdep_assert_held(&queue->lock);
+	if (queue->attrs.msg_delivery_sequence == KMQ_DELIVERY_FIFO)
+		priority = queue->attrs.def_priority;
+	key = kmq_key(priority, queue->last_arrival + 1);
+	kmq_window_arrival_locked(queue, key, count);
+	for (i = 0; i < count; i++) {
+		struct kmq_msg *msg = msgs[i];
+
+		msg->queue = queue;
+		msg->key = key + i;
+		kmq_queue_charge(queue, msg);
+		if (pending)
+			msg->state = KMQ_MSG_PUT_PENDING;
+	}
+	queue->last_arrival += count;
+	WRITE_ONCE(queue->depth, queue->depth + count);
+	queue->depth_of[kmq_msg_priority(*msgs)] += count;
+	queue->total_puts += count;
+	queue->last_put_time = msgs[count - 1]->put_time;
+	if (pending) {
+		queue->uncommitted_puts += count;
+	} else {
+		kmq_store_add_run(&queue->store, msgs, count);
+		kmq_mark_arrival(queue, key);
+		if (msgs[0]->deadline)
+			kmq_queue_sweep_later(queue);
+	}
+}
+
+#endif /* KMQ_ARRIVAL_H */

@@ -259,7 +259,7 @@ kmq_put_make_all(struct kmq_put_run *run, const struct kmq_put_io *io, u32 first
 		if (IS_ERR(msg))
 			break;
 		run->msgs[i] = msg;
-		if (unlikely(steps & KMQ_PUT_ORDERED))
+		if (unlikely(steps & KMQ_PUT_ORDERED) && !one)
 			kmq_put_ahead(run, i);
 		made++;
 	} while (!one && made < count);

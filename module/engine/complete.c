@@ -100,6 +100,16 @@ static void kmq_group_changed(struct kmq_group *group, s32 seq)
 		group->complete = kmq_items_are_whole(group);
 }
 
+/* The same of a message that has its number to itself: nobody is to be looked for. */
+static void kmq_group_changed_alone(struct kmq_group *group,
+				    struct kmq_member *item, bool arrived)
+{
+	if (arrived && item->kind == KMQ_ITEM_MESSAGE)
+		kmq_item_set_leads(item, true, kmq_group_ends_with(item));
+	if (arrived || group->complete)
+		group->complete = kmq_items_are_whole(group);
+}
+
 /* How many messages are filed below the top. */
 static u32 kmq_group_low(const struct kmq_group *group)
 {
@@ -205,8 +215,8 @@ bool kmq_group_settle(struct kmq_group *group)
 }
 
 /* See what is complete after @msg came or went, and file anew what rose. */
-static void kmq_group_update(struct kmq_store *store, struct kmq_msg *msg,
-			     bool arrived)
+static __always_inline void kmq_group_update(struct kmq_store *store,
+					     struct kmq_msg *msg, bool arrived)
 {
 	struct kmq_member *member = msg->member;
 	struct kmq_segments *segments = member->segments;
@@ -218,8 +228,10 @@ static void kmq_group_update(struct kmq_store *store, struct kmq_msg *msg,
 	if (segments && !kmq_segments_changed(segments, member->offset, arrived,
 					      store->rise_steps))
 		list_move_tail(&segments->unsettled, &store->unsettled);
-	if (!segments || !member->offset || segments->complete ||
-	    was_whole != segments->complete)
+	if (!segments && !group->contested)
+		kmq_group_changed_alone(group, member, arrived);
+	else if (!segments || !member->offset || segments->complete ||
+		 was_whole != segments->complete)
 		kmq_group_changed(group, member->seq);
 	if (group->complete && !was_complete)
 		kmq_group_raise(store, group, 0, KMQ_MAX_SEQ);

@@ -163,6 +163,7 @@ static void kmq_group_init(struct kmq_group *group, const u8 *id)
 	group->complete = false;
 	group->rose = false;
 	group->has_reports = false;
+	group->contested = false;
 	memset(group->low, 0, sizeof(group->low));
 	group->loose = 0;
 	refcount_set(&group->refs, 1);
@@ -225,8 +226,10 @@ void kmq_group_detach(struct kmq_store *store, struct kmq_msg *msg)
 		kmq_segments_free(store, group, segments);
 	if (refcount_dec_and_test(&group->refs)) {
 		rb_erase(&group->node, &store->groups);
-		list_del(&group->changed);
-		list_del(&group->rising);
+		if (!list_empty(&group->changed))
+			list_del(&group->changed);
+		if (!list_empty(&group->rising))
+			list_del(&group->rising);
 		kmq_group_free(store, group);
 	}
 	msg->member->group = NULL;

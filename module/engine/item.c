@@ -116,6 +116,9 @@ void kmq_item_add(struct kmq_group *group, struct kmq_member *item)
 
 	while (*link) {
 		parent = *link;
+		/* Both of its neighbours are on the way down. */
+		if (unlikely(kmq_item_of(parent)->seq == item->seq))
+			group->contested = true;
 		if (kmq_item_before(kmq_item_of(parent), place, feedback,
 				    item->msg->key)) {
 			link = &parent->rb_right;
@@ -416,17 +419,10 @@ struct kmq_member *kmq_item_of_kind(const struct kmq_group *group,
 	return item && kmq_item_place_of(item) == place ? item : NULL;
 }
 
-/**
- * kmq_group_item - the message at a certain place in a group
- * @group: the group
- * @seq: MsgSeqNumber
- * @offset: Offset
- * @from: smallest key that will do
- *
- * Return: the first in physical order, of any kind, or NULL.
- */
-struct kmq_msg *kmq_group_item(const struct kmq_group *group, s32 seq,
-			       s32 offset, u64 from)
+/* Of all kinds of items that can be at a place, the first one. */
+static noinline struct kmq_msg *
+kmq_item_of_any_kind(const struct kmq_group *group, s32 seq, s32 offset,
+		     u64 from)
 {
 	struct kmq_member *best = NULL, *item;
 	int kind;
@@ -449,4 +445,25 @@ struct kmq_msg *kmq_group_item(const struct kmq_group *group, s32 seq,
 			best = item;
 	}
 	return best ? best->msg : NULL;
+}
+
+/**
+ * kmq_group_item - the message at a certain place in a group
+ * @group: the group
+ * @seq: MsgSeqNumber
+ * @offset: Offset
+ * @from: smallest key that will do
+ *
+ * Return: the first in physical order, of any kind, or NULL.
+ */
+struct kmq_msg *kmq_group_item(const struct kmq_group *group, s32 seq,
+			       s32 offset, u64 from)
+{
+	const struct kmq_member *first = kmq_item_very_first(group);
+
+	/* Those in front have been got. */
+	if (first && first->seq == seq && first->offset == offset &&
+	    first->msg->key >= from && !group->contested)
+		return first->msg;
+	return kmq_item_of_any_kind(group, seq, offset, from);
 }

@@ -100,7 +100,8 @@ static struct kmq_msg *kmq_search_keyed(struct kmq_store *store,
 			agreed = 0;
 		from = msg->key;
 		agreed |= source;
-		cond_resched();
+		if (agreed != sources)
+			cond_resched();
 	}
 	return msg;
 }

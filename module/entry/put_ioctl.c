@@ -155,7 +155,8 @@ static int kmq_put_group_out(const struct kmq_put *cmd,
 	ext.offset = item->offset;
 	ext.msg_flags = item->flags;
 	ext.original_length = item->original_length;
-	return kmq_ext_copy_out(cmd->ext, &ext, KMQ_MD_GROUP);
+	return kmq_words_to_user(u64_to_user_ptr(cmd->ext), &ext,
+				 offsetof(struct kmq_md_ext, reply_q));
 }
 
 /* Where the message went (P-RES-1, P-RES-2). */

@@ -197,7 +197,7 @@ static int kmq_get_choose(struct kmq_get_run *run)
 	if (run->steps & KMQ_GET_SEVERAL) {
 		if (run->steps & KMQ_GET_AHEAD)
 			kmq_get_open_window(run);
-		else
+		else if (run->take.count < run->count)
 			kmq_get_row_one_by_one(run);
 	}
 	mutex_unlock(&queue->lock);

@@ -58,16 +58,18 @@ static inline u32 kmq_get_flags(const struct kmq_take *take,
 /**
  * kmq_get_answer - what the program learns of a get (get.md section 12)
  * @run: the run, which holds its messages
- * @index: which get; only the first one can have a warning
+ * @cmd: one of its gets
+ * @msg: the message of that one, or its first segment
+ * @first: it is the first get, which alone can have a warning
  * @answer: filled in
  */
 static __always_inline void kmq_get_answer(const struct kmq_get_run *run,
-					   u32 index,
+					   const struct kmq_get *cmd,
+					   const struct kmq_msg *msg,
+					   bool first,
 					   struct kmq_get_answer *answer)
 {
 	const struct kmq_take *take = &run->take;
-	const struct kmq_msg *msg = take->msgs[index];
-	const struct kmq_get *cmd = &run->cmds[index];
 	u64 length;
 
 	*answer = (struct kmq_get_answer) {
@@ -76,8 +78,8 @@ static __always_inline void kmq_get_answer(const struct kmq_get_run *run,
 		.parts = msg->reply ? KMQ_MD_REPLY : 0,
 		.expiry = msg->deadline ? kmq_get_expiry(msg) : MQEI_UNLIMITED,
 		/* What a window shows can have been got and come back since. */
-		.backout_count = index ? data_race(msg->backout_count) :
-					 take->backout_count,
+		.backout_count = first ? take->backout_count :
+					 data_race(msg->backout_count),
 		.put_time = msg->put_time,
 	};
 	if (unlikely(cmd->ctx_id != msg->context->id))
@@ -86,12 +88,12 @@ static __always_inline void kmq_get_answer(const struct kmq_get_run *run,
 		answer->parts |= KMQ_MD_DATE;
 		answer->put_time = 0;
 	}
-	if (likely(!(run->traits | run->reason)))
+	if (likely(!run->traits && !(first && run->reason)))
 		return;
 	answer->msg_flags = kmq_get_flags(take, msg);
 	if (msg->member || msg->msg_flags)
 		answer->parts |= KMQ_MD_GROUP;
-	if (index)
+	if (!first)
 		return;
 	length = kmq_get_header(run->traits) + take->length;
 	answer->comp_code = run->reason ? MQCC_WARNING : MQCC_OK;

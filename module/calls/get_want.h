@@ -35,11 +35,12 @@ static __always_inline void kmq_get_want_ids(const struct kmq_get_run *run,
 {
 	const struct kmq_get *cmd = run->cmds;
 
-	*want = (struct kmq_search) {
-		.flags = kmq_get_ids_wanted(cmd, run->plan->match),
-		.msg_id = cmd->md.msg_id,
-		.correl_id = cmd->md.correl_id,
-	};
+	memset(want, 0, offsetof(struct kmq_search, msg_id));
+	want->flags = kmq_get_ids_wanted(cmd, run->plan->match);
+	want->msg_id = cmd->md.msg_id;
+	want->correl_id = cmd->md.correl_id;
+	want->group_id = NULL;
+	want->unmarked_for = NULL;
 }
 
 /* Say which message a get is after. */

@@ -220,11 +220,14 @@ static __always_inline void __kmq_msg_retire(struct kmq_msg *msg,
  * kmq_msg_retire - give a reference back; the last one makes the message a spare
  *	one
  * @msg: message, off every list and index
- * @spares: chain of short messages that are free, private to the caller
+ * @spares: chain of short messages that are free, private to the caller; or NULL
+ *
+ * Return: that chain, perhaps with the message.
  */
-void kmq_msg_retire(struct kmq_msg *msg, struct kmq_msg **spares)
+struct kmq_msg *kmq_msg_retire(struct kmq_msg *msg, struct kmq_msg *spares)
 {
-	__kmq_msg_retire(msg, spares);
+	__kmq_msg_retire(msg, &spares);
+	return spares;
 }
 
 /**

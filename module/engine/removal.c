@@ -58,7 +58,7 @@ void kmq_queue_retire_locked(struct kmq_queue *queue, struct kmq_msg *msg,
 {
 	kmq_queue_uncharge(queue, msg);
 	kmq_queue_untie(queue, msg);
-	kmq_msg_retire(msg, spares);
+	*spares = kmq_msg_retire(msg, *spares);
 }
 
 /**

@@ -156,6 +156,21 @@ bool kmq_store_index_msg_ids(struct kmq_store *store, u32 steps)
 	return true;
 }
 
+/* Out of all trees but that of its class. */
+static __always_inline void kmq_store_delist(struct kmq_store *store,
+					     struct kmq_msg *msg)
+{
+	WRITE_ONCE(store->count, store->count - 1);
+	if (msg->key < store->msg_ids_upto)
+		kmq_store_del_msg_id(store, msg);
+	if (!kmq_id_is_null(msg->md.correl_id))
+		kmq_tree_del(&store->by_correl_id, &msg->correl_node);
+	if (msg->deadline) {
+		kmq_tree_del(&store->expiring, &msg->expiry_node);
+		store->expiring_count--;
+	}
+}
+
 /**
  * kmq_store_del - take a message out of the store
  * @store: the store
@@ -165,16 +180,8 @@ bool kmq_store_index_msg_ids(struct kmq_store *store, u32 steps)
  */
 void kmq_store_del(struct kmq_store *store, struct kmq_msg *msg)
 {
-	WRITE_ONCE(store->count, store->count - 1);
 	kmq_store_unfile(store, msg);
-	if (msg->key < store->msg_ids_upto)
-		kmq_store_del_msg_id(store, msg);
-	if (!kmq_id_is_null(msg->md.correl_id))
-		kmq_tree_del(&store->by_correl_id, &msg->correl_node);
-	if (msg->deadline) {
-		kmq_tree_del(&store->expiring, &msg->expiry_node);
-		store->expiring_count--;
-	}
+	kmq_store_delist(store, msg);
 	if (msg->member)
 		kmq_group_del(store, msg);
 }
@@ -196,8 +203,8 @@ struct kmq_msg *kmq_store_plain_first(const struct kmq_store *store)
 /**
  * kmq_store_del_run - take the first messages out of the store
  * @store: the store
- * @msgs: kmq_store_plain_first() and those that follow it; none has a group part
- *	or expires. The caller gives them their new state
+ * @msgs: kmq_store_plain_first() and those that follow it; none has a group part.
+ *	The caller gives them their new state
  * @count: how many, at least 1
  *
  * Needs no memory.
@@ -212,18 +219,8 @@ void kmq_store_del_run(struct kmq_store *store, struct kmq_msg **msgs,
 	if (kmq_tree_empty(order))
 		store->filled &= ~BIT(KMQ_CLASS_PLAIN);
 	for (i = 0; i < count; i++) {
-		struct kmq_msg *msg = msgs[i];
-
-		msg->class = KMQ_CLASS_NONE;
-		WRITE_ONCE(store->count, store->count - 1);
-		if (msg->key < store->msg_ids_upto)
-			kmq_store_del_msg_id(store, msg);
-		if (!kmq_id_is_null(msg->md.correl_id))
-			kmq_tree_del(&store->by_correl_id, &msg->correl_node);
-		if (msg->deadline) {
-			kmq_tree_del(&store->expiring, &msg->expiry_node);
-			store->expiring_count--;
-		}
+		msgs[i]->class = KMQ_CLASS_NONE;
+		kmq_store_delist(store, msgs[i]);
 	}
 }
 

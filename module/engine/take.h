@@ -103,8 +103,8 @@ struct kmq_take {
 
 	enum kmq_verdict verdict;
 	bool syncpoint;
-	bool marked[KMQ_MARK_KINDS];
 	bool row;
+	bool marked[KMQ_MARK_KINDS];
 	enum kmq_short_run run;
 	bool segmented;
 	bool incomplete;
@@ -130,7 +130,8 @@ static inline void kmq_take_init(struct kmq_take *take,
 	take->verdict = KMQ_REFUSE;
 	take->syncpoint = false;
 	take->row = false;
-	memset(take->marked, 0, sizeof(take->marked));
+	take->marked[KMQ_MARK_HANDLE] = false;
+	take->marked[KMQ_MARK_CO_OP] = false;
 }
 
 /**

@@ -68,15 +68,17 @@ static __always_inline int kmq_get_user_parts(struct kmq_get_run *run,
 }
 
 /* The output of one get, straight from its message. Return: 0 or -EFAULT. */
-static __always_inline int kmq_get_user_answer(struct kmq_get_run *run, u32 index,
+static __always_inline int kmq_get_user_answer(struct kmq_get_run *run,
+					       const struct kmq_get *cmd,
+					       const struct kmq_msg *msg,
+					       bool first,
 					       struct kmq_get __user *user)
 {
-	const struct kmq_msg *msg = run->take.msgs[index];
 	struct kmq_get_answer answer;
 
-	kmq_get_answer(run, index, &answer);
-	if (answer.parts) {
-		void __user *ext = u64_to_user_ptr(run->cmds[index].ext);
+	kmq_get_answer(run, cmd, msg, first, &answer);
+	if (unlikely(answer.parts)) {
+		void __user *ext = u64_to_user_ptr(cmd->ext);
 
 		if (!ext)
 			answer.parts = 0;
@@ -107,40 +109,42 @@ fault:
 	return -EFAULT;
 }
 
-/* Data and answer of one get. Return: as kmq_get_run.deliver. */
-static __always_inline int kmq_get_user_deliver_one(struct kmq_get_run *run,
-						    u32 index)
-{
-	struct kmq_user_run *from = container_of(run, struct kmq_user_run, run);
-	int err;
-
-	if (index || likely(kmq_get_is_verbatim(run)))
-		err = kmq_msg_copy_user(run->take.msgs[index],
-					u64_to_user_ptr(run->cmds[index].data));
-	else
-		err = kmq_get_user_copy(run);
-	if (unlikely(err))
-		return 0;
-	return kmq_get_user_answer(run, index, (void __user *)from->user +
-					       index * from->stride) ?: 1;
-}
-
 /* The one that does not get there is the first of the next run, and is told then. */
-static noinline int kmq_get_user_deliver_rest(struct kmq_get_run *run, u32 count)
+static noinline int kmq_get_user_deliver_rest(struct kmq_user_run *from,
+					      u32 count)
 {
-	u32 done = 1;
+	const struct kmq_get *cmd = from->run.cmds;
+	void __user *user = from->user;
+	u32 done;
 
-	while (done < count && kmq_get_user_deliver_one(run, done) > 0)
-		done++;
+	for (done = 1; done < count; done++) {
+		const struct kmq_msg *msg = from->run.row[done];
+
+		cmd++;
+		user += from->stride;
+		if (kmq_msg_copy_user(msg, u64_to_user_ptr(cmd->data)) ||
+		    kmq_get_user_answer(&from->run, cmd, msg, false, user))
+			break;
+	}
 	return done;
 }
 
 static int kmq_get_user_deliver(struct kmq_get_run *run, u32 count)
 {
-	int done = kmq_get_user_deliver_one(run, 0);
+	struct kmq_user_run *from = container_of(run, struct kmq_user_run, run);
+	const struct kmq_msg *msg = run->take.msgs[0];
+	const struct kmq_get *cmd = run->cmds;
+	int err;
 
-	return count > 1 && done > 0 ? kmq_get_user_deliver_rest(run, count) :
-				       done;
+	if (likely(kmq_get_is_verbatim(run)))
+		err = kmq_msg_copy_user(msg, u64_to_user_ptr(cmd->data));
+	else
+		err = kmq_get_user_copy(run);
+	if (unlikely(err))
+		return 0;
+	if (kmq_get_user_answer(run, cmd, msg, true, from->user))
+		return -EFAULT;
+	return count > 1 ? kmq_get_user_deliver_rest(from, count) : 1;
 }
 
 /* The group fields that a get matches on. Return: 0 or -EFAULT. */

@@ -141,7 +141,7 @@ static int kmq_plain_deliver(struct kmq_get_run *run, u32 count)
 
 	if (kmq_get_copy(run, &container_of(run, struct kmq_plain_get, run)->to))
 		return 0;
-	kmq_get_answer(run, 0, &answer);
+	kmq_get_answer(run, run->cmds, *run->take.msgs, true, &answer);
 	run->cmds->out_reason = answer.reason;
 	run->cmds->out_data_length = answer.data_length;
 	return 1;

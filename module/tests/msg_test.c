@@ -273,8 +273,8 @@ static void kmq_msg_spare_kinds(struct kunit *test)
 	KUNIT_ASSERT_NOT_ERR_OR_NULL(test, plain);
 	KUNIT_ASSERT_NOT_ERR_OR_NULL(test, member);
 	member->member->signalled = 7;
-	kmq_msg_retire(plain, &spares);
-	kmq_msg_retire(member, &spares);
+	spares = kmq_msg_retire(plain, spares);
+	spares = kmq_msg_retire(member, spares);
 	KUNIT_ASSERT_PTR_EQ(test, spares, member);
 	KUNIT_EXPECT_NULL(test, kmq_msg_reuse(&spares, 10, false));
 	KUNIT_EXPECT_NULL(test, kmq_msg_reuse(&spares, 1000, true));

@@ -70,9 +70,10 @@ struct kmq_uow_queue;
 #define KMQ_PUT_PENDING	BIT(6)	/* it waits for the unit of work */
 #define KMQ_PUT_NAMED	BIT(7)	/* reply-to names */
 #define KMQ_PUT_TOLD	BIT(8)	/* parts of the descriptor are answered, or a warning */
+#define KMQ_PUT_RENAMED	BIT(9)	/* ReplyToQ is not stored as it was given */
 /* Found for each run: */
-#define KMQ_PUT_ORDERED	BIT(9)	/* group fields, or the handle is inside a group */
-#define KMQ_PUT_EFFECTS	BIT(10)	/* it brings about others, in one step with it */
+#define KMQ_PUT_ORDERED	BIT(10)	/* group fields, or the handle is inside a group */
+#define KMQ_PUT_EFFECTS	BIT(11)	/* it brings about others, in one step with it */
 /* Such a put has a run for itself. */
 #define KMQ_PUT_ALONE	(KMQ_PUT_REMOTE | KMQ_PUT_CUT | KMQ_PUT_REPORTS | \
 			 KMQ_PUT_ROUTED | KMQ_PUT_PASSED)

@@ -256,6 +256,8 @@ static int kmq_put_reply(struct kmq_put_run *run, const struct kmq_put *cmd,
 
 	if (given) {
 		defined = kmq_put_reply_names(run, ext, asks);
+		if (!kmq_name_equal(ext->reply_q, plan->given_reply))
+			plan->steps |= KMQ_PUT_RENAMED;
 		plan->reply = kmq_put_reply_share(run, ext, asks, defined);
 	} else {
 		plan->reply = NULL;

@@ -396,7 +396,7 @@ static __always_inline u32 kmq_put_some(struct kmq_put_run *run,
 	if (unlikely(steps & KMQ_PUT_ORDERED) && !fresh &&
 	    !kmq_put_item_make(run, io, first))
 		goto out;
-	if (unlikely(steps & ~(KMQ_PUT_NAMED | KMQ_PUT_TOLD)))
+	if (unlikely(steps & (KMQ_PUT_EXPIRES | KMQ_PUT_ALONE | KMQ_PUT_PENDING)))
 		count = kmq_put_begin(run, first, count, steps);
 	if (likely(count))
 		count = kmq_put_make_all(run, io, first, count, one, steps);

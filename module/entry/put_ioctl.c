@@ -49,7 +49,7 @@ static void __user *kmq_put_context_of(const struct kmq_put *cmd)
 }
 
 /* Reports are for who asks for them: is that whoever has asked before? */
-static bool kmq_put_is_putter(const struct kmq_reply *reply)
+static __always_inline bool kmq_put_is_putter(const struct kmq_reply *reply)
 {
 	return !reply->putter || reply->putter == current_cred();
 }
@@ -65,8 +65,8 @@ static noinline bool kmq_put_context_matches(const struct kmq_given_context *giv
 				    KMQ_CONTEXT_PARTS_SIZE);
 }
 
-static __always_inline bool kmq_put_reply_matches(const struct kmq_put_plan *plan,
-						  const struct kmq_put *cmd)
+static noinline bool kmq_put_reply_matches(const struct kmq_put_plan *plan,
+					   const struct kmq_put *cmd)
 {
 	return kmq_words_match_user(plan->given_reply, kmq_put_reply_of(cmd),
 				    sizeof(plan->given_reply)) &&
@@ -178,6 +178,18 @@ static int kmq_put_dest_out(const struct kmq_put_run *run,
 	       kmq_words_to_user(ext->dest_qmgr, qmgr, KMQ_NAME_LEN);
 }
 
+/* Mostly it is only ReplyToQMgr that the program does not have before it. */
+static __always_inline int kmq_put_reply_out(const struct kmq_put_plan *plan,
+					     const struct kmq_put *cmd)
+{
+	void __user *to = kmq_put_reply_of(cmd);
+
+	if (plan->steps & KMQ_PUT_RENAMED)
+		return kmq_words_to_user(to, plan->reply->q, 2 * KMQ_NAME_LEN);
+	return kmq_words_to_user(to + KMQ_NAME_LEN, plan->reply->qmgr,
+				 KMQ_NAME_LEN);
+}
+
 static noinline int kmq_put_rare_parts_out(const struct kmq_put_run *run,
 					   u32 index, u32 parts, u32 *flags)
 {
@@ -208,9 +220,7 @@ static __always_inline u32 kmq_put_parts_out(const struct kmq_put_run *run,
 	if (parts & ~KMQ_MD_REPLY &&
 	    kmq_put_rare_parts_out(run, index, parts, flags))
 		return 0;
-	if (parts & KMQ_MD_REPLY &&
-	    kmq_words_to_user(kmq_put_reply_of(cmd), run->plan->reply->q,
-			      2 * KMQ_NAME_LEN))
+	if (parts & KMQ_MD_REPLY && kmq_put_reply_out(run->plan, cmd))
 		return 0;
 	return parts;
 }

@@ -71,7 +71,7 @@ struct kmq_uow_queue;
 #define KMQ_PUT_NAMED	BIT(7)	/* reply-to names */
 #define KMQ_PUT_TOLD	BIT(8)	/* parts of the descriptor are answered, or a warning */
 #define KMQ_PUT_RENAMED	BIT(9)	/* ReplyToQ is not stored as it was given */
-/* Found for each run: */
+/* A run may find that it needs these though its plan does not: */
 #define KMQ_PUT_ORDERED	BIT(10)	/* group fields, or the handle is inside a group */
 #define KMQ_PUT_EFFECTS	BIT(11)	/* it brings about others, in one step with it */
 /* Such a put has a run for itself. */

@@ -118,7 +118,10 @@ void kmq_put_plan_md(const struct kmq_put_run *run, const struct kmq_md *given,
 		plan->steps |= KMQ_PUT_EXPIRES;
 	/* What travels has not arrived yet (P-REP-1). */
 	if (md->report & MQRO_COA && !plan->head)
-		plan->steps |= KMQ_PUT_REPORTS;
+		plan->steps |= KMQ_PUT_REPORTS | KMQ_PUT_EFFECTS;
+	if (plan->present & KMQ_MD_GROUP ||
+	    plan->steps & (KMQ_PUT_REMOTE | KMQ_PUT_CUT))
+		plan->steps |= KMQ_PUT_ORDERED;
 	if (!plan->warning && priority > KMQ_MAX_PRIORITY)
 		plan->warning = MQRC_PRIORITY_EXCEEDS_MAXIMUM;
 }

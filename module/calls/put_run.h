@@ -299,18 +299,13 @@ static noinline u32 kmq_put_fail(struct kmq_put_run *run,
 /* What the puts of a run need besides. */
 static __always_inline u32 kmq_put_steps(struct kmq_put_run *run)
 {
-	const struct kmq_put_plan *plan = run->plan;
-	u32 steps = plan->steps;
+	u32 steps = run->plan->steps;
 
 	run->last = run->handle ? &run->handle->put : NULL;
-	if (unlikely(plan->present & KMQ_MD_GROUP ||
-		     (run->last && kmq_retained_is_begun(run->last)) ||
-		     steps & (KMQ_PUT_REMOTE | KMQ_PUT_CUT)))
+	if (unlikely(run->handle && kmq_retained_is_begun(run->last)))
 		steps |= KMQ_PUT_ORDERED;
-	/* P-REP-12, U-LIM-1 */
-	if (unlikely(steps & KMQ_PUT_REPORTS ||
-		     (steps & KMQ_PUT_PENDING &&
-		      READ_ONCE(run->queue->watch) & KMQ_WATCH_TRIGGER)))
+	if (unlikely(steps & KMQ_PUT_PENDING &&
+		     READ_ONCE(run->queue->watch) & KMQ_WATCH_TRIGGER))
 		steps |= KMQ_PUT_EFFECTS;
 	return steps;
 }

@@ -6,7 +6,7 @@
 #include <linux/uio.h>
 
 /**
- * struct kmq_cut - where a message is cut into pieces (P-SEG-4)
+ * struct kmq_cut - where a message is cut into pieces
  * @limit: longest piece
  * @length: bytes of message data
  * @begin: where the MQ header begins that is looked at

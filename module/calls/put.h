@@ -30,7 +30,7 @@ struct kmq_uow_queue;
  * MQPUT, MQPUT1, vectors of puts and a plain write() are runs of 1 to
  * KMQ_PUT_RUN_MAX puts. A run goes through these stages, each of them in a file:
  *
- * - check (put_check.c, put_plan.c): the checks of P-CHK-1. What they come to is a plan, which
+ * - check (put_check.c, put_plan.c): what the checks come to is a plan, which
  *   stays with the handle: a put that is the same in all that they look at takes
  *   the plan as it is, as long as kmq_qmgr.changes stands still.
  * - make (put_run.h, put_make.c): memory, data, identifiers, group fields; pieces if

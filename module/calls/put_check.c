@@ -253,7 +253,7 @@ u32 kmq_put_too_big(const struct kmq_put_run *run, u32 index)
 	       MQRC_MSG_TOO_BIG_FOR_Q_MGR : MQRC_MSG_TOO_BIG_FOR_Q;
 }
 
-/* P-Q-4, P-SEG-4: whether it fits, in pieces if there is no other way. */
+/* P-Q-4: whether it fits, in pieces if there is no other way. */
 static u32 kmq_put_check_size(const struct kmq_put_run *run, u32 index)
 {
 	const struct kmq_put_item *item = &run->items[index];
@@ -375,7 +375,7 @@ u32 kmq_put_check_item(struct kmq_put_run *run, u32 index,
 	return reason ?: kmq_put_group(run->conn, run->last, run->plan, item);
 }
 
-/* What is placed in front of the data of a message that travels (O-RES-3). */
+/* What is placed in front of the data of a message that travels. */
 static void kmq_put_plan_head(struct kmq_put_plan *plan,
 			      struct kmq_put_item *item)
 {

@@ -100,7 +100,7 @@ static u32 kmq_put_effects(struct kmq_put_run *run, struct kmq_unit *unit,
  *
  * For a put that asks for reports of arrival, or one in a unit of work to a queue
  * with triggers: all goes into a private unit of work, so that all of it comes about
- * or nothing (P-REP-12, U-LIM-1).
+ * or nothing (U-LIM-1).
  *
  * Return: 1; 0: nothing has been placed, the message is freed.
  */
@@ -144,7 +144,7 @@ static void kmq_put_trigger(struct kmq_put_run *run)
 }
 
 /**
- * kmq_put_watched - see to what was noticed as a message was placed (O-EVT-5)
+ * kmq_put_watched - see to what was noticed as a message was placed
  * @run: the run
  */
 void kmq_put_watched(struct kmq_put_run *run)

@@ -217,7 +217,7 @@ static void kmq_put_physical(struct kmq_conn *conn, struct kmq_put_item *item)
 }
 
 /**
- * kmq_put_group - choose the group fields of a put (line 12 of P-CHK-1)
+ * kmq_put_group - choose the group fields of a put (line 12 of the order of checks)
  * @conn: connection, for new identifiers
  * @last: group information of the handle as the puts before this one leave it, NULL
  *	with MQPUT1
@@ -254,7 +254,7 @@ void kmq_put_retain(struct kmq_retained *last, const struct kmq_put_plan *plan,
 {
 	s32 length = item->length;
 
-	/* M-SEG-2: a report stands for what it is about. */
+	/* A report stands for what it is about. */
 	if (kmq_put_is_segment(item) && plan->stored.msg_type == MQMT_REPORT)
 		length = item->original_length;
 	kmq_retained_set_flags(last, item->flags);

@@ -19,7 +19,7 @@ struct kmq_retained;
  * @offset: Offset
  * @original_length: OriginalLength as given
  * @length: bytes of data, without an MQMDE that was honoured
- * @warning: 2241, 2242, 2185, 2245 or 0 (P-INC-2)
+ * @warning: 2241, 2242, 2185, 2245 or 0
  * @given_id: GroupId given, or NULL; not to be looked at any more once @id is known
  * @id: GroupId
  */

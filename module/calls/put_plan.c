@@ -116,7 +116,7 @@ void kmq_put_plan_md(const struct kmq_put_run *run, const struct kmq_md *given,
 	kmq_name_pad(md->format, sizeof(md->format));
 	if (md->expiry != MQEI_UNLIMITED && !plan->head)
 		plan->steps |= KMQ_PUT_EXPIRES;
-	/* What travels has not arrived yet (P-REP-1). */
+	/* What travels has not arrived yet. */
 	if (md->report & MQRO_COA && !plan->head)
 		plan->steps |= KMQ_PUT_REPORTS | KMQ_PUT_EFFECTS;
 	if (plan->present & KMQ_MD_GROUP ||

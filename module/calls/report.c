@@ -192,11 +192,11 @@ static void kmq_report_follow(struct kmq_queue *queue, enum kmq_due due,
  * @on: what it is about
  * @kind: which report
  * @unit: unit of work that gets it
- * @skip_backout: it goes with a message got with MQGMO_MARK_SKIP_BACKOUT (G-MSB-8)
+ * @skip_backout: it goes with a message got with MQGMO_MARK_SKIP_BACKOUT
  *
  * The putter chooses the data and the queue, so it is put for him: to a queue
  * whose node he may open, for reading at least. Where it cannot be put it goes to
- * the dead-letter queue, or is discarded if it says so (P-REP-11).
+ * the dead-letter queue, or is discarded if it says so.
  *
  * Return: 0; a reason if a persistent report has no place to go, which fails
  * what caused it (P-REP-12).

@@ -29,7 +29,7 @@ struct kmq_names {
  * @instances: the instances to choose from, or NULL: always @dest
  * @alias: alias through which the cluster queue was named, referenced, or NULL
  * @on_open: one instance was chosen for good
- * @on_group: an instance is chosen for each group (O-BIND-2), not for each put
+ * @on_group: an instance is chosen for each group, not for each put
  * @cluster: the name is that of a cluster queue without an instance here
  *
  * Guarded by kmq_conn.call.

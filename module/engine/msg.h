@@ -47,7 +47,7 @@ enum kmq_msg_state {
  * @ref: messages and handles that use it
  * @putter: who asked for reports to be sent there, or NULL if nobody did
  * @defined: the putter named a definition, which he may open, and the names are
- *	what it says (P-MD-3)
+ *	what it says
  * @q: ReplyToQ
  * @qmgr: ReplyToQMgr
  */
@@ -127,13 +127,13 @@ struct kmq_chunk {
  * @cache: which of the slab caches it is from
  * @persistent: resolved persistence
  * @co_op_mark: has a co-operative browse mark
- * @own_put: taken by the unit of work that put it: backing out ends it (M-STO-7)
+ * @own_put: taken by the unit of work that put it: backing out ends it
  * @was_locked: taken from the locked list of the getter's handle
  * @skip_backout: got with MQGMO_MARK_SKIP_BACKOUT (G-MSB)
  * @fresh_lock: locked by a browse that is not finished yet
  * @kept_lock: was locked before, and such a browse locks it again
  * @stays: put by the queue manager: it becomes visible even if its unit of work
- *	is backed out (O-TRIG-6)
+ *	is backed out
  * @length: bytes of data
  * @inline_length: how many of them lie at @data
  * @memory: bytes of kernel memory

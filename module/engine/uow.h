@@ -37,16 +37,16 @@ struct kmq_uow_queue {
  * struct kmq_unit - the unit of work of a connection
  * @open: something was done in it, or MQBEGIN
  * @since: CLOCK_REALTIME, ns, when it was opened
- * @doomed: it can only be backed out (G-UOW-7)
- * @count: messages that count against MaxUncommittedMsgs (U-LIM-1)
+ * @doomed: it can only be backed out
+ * @count: messages that count against MaxUncommittedMsgs
  * @queues: struct kmq_uow_queue
  * @deferred: struct kmq_uow_queue of messages that appear after all else, some
- *	of them however it ends (O-TRIG-6)
+ *	of them however it ends
  * @handles: struct kmq_handle whose group information it will restore
  * @marked_handle: handle of the get made with MQGMO_MARK_SKIP_BACKOUT, NULL if
  *	there is none or it was closed
- * @marked: group information that get left (G-MSB-6)
- * @kept_handle: handle of a marked get that a back-out kept (G-MSB-9)
+ * @marked: group information that get left
+ * @kept_handle: handle of a marked get that a back-out kept
  * @kept: group information to restore on it if that is backed out, too
  * @has_mark: a marked get was made
  * @marked_is_last: and was the last removing get on its handle

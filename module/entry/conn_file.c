@@ -179,7 +179,7 @@ static long kmq_conn_ioctl(struct file *file, unsigned int number,
 }
 
 /*
- * The end of the process that connected ends the connection (U-END-7), before its
+ * The end of the process that connected ends the connection, before its
  * parent is told. If this is not called then, see DOC: The process that connected.
  */
 static int kmq_conn_flush(struct file *file, fl_owner_t id)

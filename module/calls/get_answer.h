@@ -77,11 +77,12 @@ static __always_inline void kmq_get_answer(const struct kmq_get_run *run,
 		.returned_length = msg->length,
 		.parts = msg->reply ? KMQ_MD_REPLY : 0,
 		.expiry = msg->deadline ? kmq_get_expiry(msg) : MQEI_UNLIMITED,
-		/* What a window shows can have been got and come back since. */
-		.backout_count = first ? take->backout_count :
-					 data_race(msg->backout_count),
+		.backout_count = take->backout_count,
 		.put_time = msg->put_time,
 	};
+	if (!first)
+		/* What a window shows can have been got and come back since. */
+		answer->backout_count = data_race(msg->backout_count);
 	if (unlikely(cmd->ctx_id != msg->context->id))
 		answer->parts |= KMQ_MD_CONTEXT;
 	if (unlikely(msg->context->dated)) {

@@ -5,7 +5,6 @@
  */
 #include <linux/sched.h>
 #include <linux/string.h>
-#include "common/user.h"
 #include "engine/msg.h"
 
 /**
@@ -31,17 +30,6 @@ int kmq_msg_fill(struct kmq_msg *msg, struct iov_iter *from)
 	return 0;
 }
 
-/* kmq_msg_fill_user() for any length */
-int kmq_msg_fill_long(struct kmq_msg *msg, const void __user *from)
-{
-	struct iov_iter iter;
-
-	if (!access_ok(from, msg->length))
-		return -EFAULT;
-	iov_iter_ubuf(&iter, ITER_SOURCE, (void __user *)from, msg->length);
-	return kmq_msg_fill(msg, &iter);
-}
-
 /**
  * kmq_msg_copy_out - copy the data of a message
  * @msg: message the caller holds a reference to; no lock is needed, as data
@@ -57,15 +45,6 @@ int kmq_msg_copy_out(const struct kmq_msg *msg, u32 length,
 	const struct kmq_chunk *chunk;
 	u32 part = min(length, msg->inline_length);
 
-	if (iter_is_ubuf(to) && length <= KMQ_WORDS_MAX && part == length) {
-		void __user *user = to->ubuf + to->iov_offset;
-
-		if (to->count < length ||
-		    kmq_bytes_to_user(user, msg->data, length))
-			return -EFAULT;
-		iov_iter_advance(to, length);
-		return 0;
-	}
 	if (copy_to_iter(msg->data, part, to) != part)
 		return -EFAULT;
 	length -= part;
@@ -77,17 +56,6 @@ int kmq_msg_copy_out(const struct kmq_msg *msg, u32 length,
 		cond_resched();
 	}
 	return 0;
-}
-
-/* kmq_msg_copy_user() for any length */
-int kmq_msg_copy_long(const struct kmq_msg *msg, void __user *to)
-{
-	struct iov_iter iter;
-
-	if (!access_ok(to, msg->length))
-		return -EFAULT;
-	iov_iter_ubuf(&iter, ITER_DEST, to, msg->length);
-	return kmq_msg_copy_out(msg, msg->length, &iter);
 }
 
 /**

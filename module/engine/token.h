@@ -3,25 +3,26 @@
 #define KMQ_TOKEN_H
 
 #include <linux/types.h>
+#include "common/compat.h"
 #include "engine/msg.h"
-
-/* The token of a message on a queue, to user space, within an access window. */
-#define kmq_token_put_user(token, msg, fault) do {			\
-	u8 __user *_token = (token);					\
-									\
-	unsafe_put_user(cpu_to_be32(kmq_token_instance),		\
-			(__be32 __user *)_token, fault);		\
-	unsafe_put_user(cpu_to_be32((msg)->queue->uid),			\
-			(__be32 __user *)(_token + 4), fault);		\
-	unsafe_put_user(cpu_to_be64((msg)->key),			\
-			(__be64 __user *)(_token + 8), fault);		\
-} while (0)
 
 /* Tells the tokens of this loading of the module from others. */
 extern u32 kmq_token_instance;
 
 void kmq_token_new_instance(void);
-void kmq_token_make(u8 *token, u32 queue_uid, const struct kmq_msg *msg);
 u64 kmq_token_key(const u8 *token, u32 queue_uid);
+
+/**
+ * kmq_token_make - the token of a message
+ * @token: KMQ_TOKEN_LEN bytes
+ * @queue_uid: number of its queue
+ * @msg: message
+ */
+static __always_inline void kmq_token_make(u8 *token, u32 queue_uid,
+					   const struct kmq_msg *msg)
+{
+	put_unaligned_be64((u64)kmq_token_instance << 32 | queue_uid, token);
+	put_unaligned_be64(msg->key, token + 8);
+}
 
 #endif /* KMQ_TOKEN_H */

@@ -5,8 +5,8 @@
 #include <linux/bitops.h>
 #include <linux/uaccess.h>
 #include <linux/uio.h>
-#include "common/user.h"
 #include "entry/ext.h"
+#include "entry/user.h"
 
 /* Parts of struct kmq_md_ext by KMQ_MD_* bit. */
 static const struct {
@@ -54,29 +54,6 @@ int kmq_ext_copy_in(struct kmq_md_ext *ext, u64 from, u32 parts)
 }
 
 /**
- * kmq_ext_copy_out - write parts of a descriptor
- * @to: address of the struct kmq_md_ext
- * @ext: has them
- * @parts: KMQ_MD_*
- *
- * Return: 0 or -EFAULT.
- */
-int kmq_ext_copy_out(u64 to, const struct kmq_md_ext *ext, u32 parts)
-{
-	void __user *user = u64_to_user_ptr(to);
-
-	for (; parts; parts &= parts - 1) {
-		u32 part = __ffs(parts);
-		u16 offset = kmq_ext_parts[part].offset;
-
-		if (kmq_words_to_user(user + offset, (const void *)ext + offset,
-				      kmq_ext_parts[part].size))
-			return -EFAULT;
-	}
-	return 0;
-}
-
-/**
  * kmq_data_iter - message data in user memory
  * @iter: set to it: the whole buffer, or nothing of it if it is not in user space
  * @direction: ITER_SOURCE or ITER_DEST
@@ -90,4 +67,26 @@ void kmq_data_iter(struct iov_iter *iter, unsigned int direction, u64 address,
 	size_t n = max(length, 0);
 
 	iov_iter_ubuf(iter, direction, user, access_ok(user, n) ? n : 0);
+}
+
+/* kmq_msg_fill_user() for any length */
+int kmq_msg_fill_long(struct kmq_msg *msg, const void __user *from)
+{
+	struct iov_iter iter;
+
+	if (!access_ok(from, msg->length))
+		return -EFAULT;
+	iov_iter_ubuf(&iter, ITER_SOURCE, (void __user *)from, msg->length);
+	return kmq_msg_fill(msg, &iter);
+}
+
+/* kmq_msg_copy_user() for any length */
+int kmq_msg_copy_long(const struct kmq_msg *msg, void __user *to)
+{
+	struct iov_iter iter;
+
+	if (!access_ok(to, msg->length))
+		return -EFAULT;
+	iov_iter_ubuf(&iter, ITER_DEST, to, msg->length);
+	return kmq_msg_copy_out(msg, msg->length, &iter);
 }

@@ -4,12 +4,52 @@
 
 #include <linux/types.h>
 #include <linux/kmq.h>
+#include "engine/msg.h"
+#include "entry/user.h"
 
 struct iov_iter;
 
 int kmq_ext_copy_in(struct kmq_md_ext *ext, u64 from, u32 parts);
-int kmq_ext_copy_out(u64 to, const struct kmq_md_ext *ext, u32 parts);
 void kmq_data_iter(struct iov_iter *iter, unsigned int direction, u64 address,
 		   s32 length);
+
+int kmq_msg_fill_long(struct kmq_msg *msg, const void __user *from);
+int kmq_msg_copy_long(const struct kmq_msg *msg, void __user *to);
+
+/* Can its data be copied word by word, from one place? */
+static inline bool kmq_msg_is_brief(const struct kmq_msg *msg)
+{
+	return msg->length <= KMQ_WORDS_MAX && msg->length == msg->inline_length;
+}
+
+/**
+ * kmq_msg_fill_user - copy the data of user space into a message
+ * @msg: message that nobody else can see yet
+ * @from: source, msg->length bytes
+ *
+ * Return: 0, or -EFAULT if the source cannot be read.
+ */
+static __always_inline int kmq_msg_fill_user(struct kmq_msg *msg,
+					     const void __user *from)
+{
+	if (likely(kmq_msg_is_brief(msg)))
+		return kmq_bytes_from_user(msg->data, from, msg->length);
+	return kmq_msg_fill_long(msg, from);
+}
+
+/**
+ * kmq_msg_copy_user - copy all data of a message to user space
+ * @msg: message the caller holds
+ * @to: destination, msg->length bytes
+ *
+ * Return: 0, or -EFAULT if the destination cannot be written.
+ */
+static __always_inline int kmq_msg_copy_user(const struct kmq_msg *msg,
+					     void __user *to)
+{
+	if (likely(kmq_msg_is_brief(msg)))
+		return kmq_bytes_to_user(to, msg->data, msg->length);
+	return kmq_msg_copy_long(msg, to);
+}
 
 #endif /* KMQ_EXT_H */

@@ -7,12 +7,12 @@
 #include "calls/get.h"
 #include "calls/get_answer.h"
 #include "common/compat.h"
-#include "common/user.h"
 #include "engine/queue.h"
 #include "engine/token.h"
 #include "entry/binding.h"
 #include "entry/ext.h"
 #include "entry/get_ioctl.h"
+#include "entry/user.h"
 
 /**
  * struct kmq_user_run - gets from user space
@@ -74,6 +74,7 @@ static __always_inline int kmq_get_user_answer(struct kmq_get_run *run,
 					       bool first,
 					       struct kmq_get __user *user)
 {
+	u64 token[KMQ_TOKEN_LEN / sizeof(u64)];
 	struct kmq_get_answer answer;
 
 	kmq_get_answer(run, cmd, msg, first, &answer);
@@ -85,11 +86,12 @@ static __always_inline int kmq_get_user_answer(struct kmq_get_run *run,
 		else if (kmq_get_user_parts(run, ext, msg, answer.parts))
 			return -EFAULT;
 	}
+	kmq_token_make((u8 *)token, msg->queue->uid, msg);
 	if (!user_write_access_begin(user, sizeof(*user)))
 		return -EFAULT;
 	unsafe_put_user(answer.comp_code, &user->out_comp_code, fault);
 	unsafe_put_user(answer.reason, &user->out_reason, fault);
-	kmq_token_put_user(user->token, msg, fault);
+	kmq_put_area(user->token, token, sizeof(token), fault);
 	kmq_put_area(&user->md, &msg->md, sizeof(msg->md), fault);
 	unsafe_put_user(answer.expiry, &user->md.expiry, fault);
 	unsafe_put_user(msg->context->id, &user->ctx_id, fault);

@@ -11,11 +11,11 @@
 #include "calls/call.h"
 #include "common/compat.h"
 #include "common/limits.h"
-#include "common/user.h"
 #include "engine/object.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
 #include "entry/ioctl.h"
+#include "entry/user.h"
 
 #define KMQ_FEATURES	(KMQ_FEATURE_QUEUES | KMQ_FEATURE_SELECT | \
 			 KMQ_FEATURE_GROUPS | KMQ_FEATURE_UOW | \

@@ -5,7 +5,7 @@
 #include <linux/fs.h>
 #include <linux/kmq.h>
 #include "calls/put.h"
-#include "common/user.h"
+#include "entry/user.h"
 
 struct kmq_handle;
 struct kmq_msg;

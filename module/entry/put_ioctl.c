@@ -14,7 +14,6 @@
 #include "calls/put_run.h"
 #include "calls/route.h"
 #include "common/compat.h"
-#include "common/user.h"
 #include "engine/context.h"
 #include "engine/msg.h"
 #include "engine/qmgr.h"
@@ -24,6 +23,7 @@
 #include "entry/ext.h"
 #include "entry/ioctl.h"
 #include "entry/queue_file.h"
+#include "entry/user.h"
 
 /* --- the program's memory ---------------------------------------------------- */
 

@@ -15,7 +15,6 @@
 #include "calls/route.h"
 #include "common/compat.h"
 #include "common/limits.h"
-#include "common/user.h"
 #include "engine/account.h"
 #include "engine/queue_lock.h"
 #include "engine/signal.h"
@@ -26,6 +25,7 @@
 #include "entry/get_ioctl.h"
 #include "entry/ioctl.h"
 #include "entry/queue_file.h"
+#include "entry/user.h"
 
 static const struct file_operations kmq_queue_fops;
 

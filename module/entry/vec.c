@@ -10,11 +10,11 @@
 #include "calls/call.h"
 #include "common/compat.h"
 #include "common/limits.h"
-#include "common/user.h"
 #include "engine/queue.h"
 #include "entry/binding.h"
 #include "entry/get_ioctl.h"
 #include "entry/ioctl.h"
+#include "entry/user.h"
 
 /* Entries of a run. */
 #define KMQ_VEC_RUN	KMQ_ROW_MAX

@@ -11,11 +11,11 @@
 #include <linux/uaccess.h>
 #include "calls/call.h"
 #include "common/compat.h"
-#include "common/user.h"
 #include "engine/handle.h"
 #include "engine/window.h"
 #include "entry/binding.h"
 #include "entry/ioctl.h"
+#include "entry/user.h"
 
 static int kmq_window_file_mmap(struct file *file, struct vm_area_struct *vma)
 {

@@ -4,9 +4,7 @@
 
 #include <linux/types.h>
 #include <linux/kmq.h>
-
-struct kmq_qmgr;
-struct kmq_queue;
+#include "engine/queue.h"
 
 /**
  * struct kmq_target - what a pair of names stands for
@@ -56,5 +54,28 @@ bool kmq_dest_inhibited(const struct kmq_dest *dest);
 u32 kmq_dest_generation(const struct kmq_dest *dest);
 struct kmq_queue *kmq_resolve_base_locked(struct kmq_queue *named);
 void kmq_resolve_base_name(const struct kmq_queue *named, u8 *name);
+
+/* Does it lie outside of a queue manager? From there it can only be put to. */
+static inline bool kmq_dest_is_away(const struct kmq_dest *dest,
+				    const struct kmq_qmgr *from)
+{
+	return dest->remote || dest->queue->qmgr != from;
+}
+
+/**
+ * kmq_dest_names - ResolvedQName and ResolvedQMgrName (P-RES-1, P-RES-2)
+ * @dest: where messages go, or NULL: simply to @queue
+ * @queue: the queue that takes them
+ * @local: RESOLVE_LOCAL_Q was said
+ * @q: set to the name of the queue
+ * @qmgr: set to that of its queue manager
+ */
+static inline void kmq_dest_names(const struct kmq_dest *dest,
+				  const struct kmq_queue *queue, bool local,
+				  const u8 **q, const u8 **qmgr)
+{
+	*q = dest && !local ? dest->q : queue->name;
+	*qmgr = dest && !local ? dest->qmgr : queue->qmgr->name;
+}
 
 #endif /* KMQ_RESOLVE_H */

@@ -235,6 +235,23 @@ static inline u32 kmq_call_begin(struct kmq_conn *conn)
 	return reason;
 }
 
+/* For how many more messages the unit of work has room (U-LIM-1); may be < 0. */
+static inline s64 kmq_call_unit_room(const struct kmq_conn *conn)
+{
+	return (s64)READ_ONCE(conn->qmgr->attrs.max_uncommitted_msgs) -
+	       conn->uow.count;
+}
+
+/* May the unit of work get @more messages? Return: 0, 2003 or 2024. */
+static inline u32 kmq_call_check_unit(const struct kmq_conn *conn, u32 more)
+{
+	if (unlikely(conn->uow.doomed))
+		return MQRC_BACKED_OUT;
+	if (more && unlikely(more > kmq_call_unit_room(conn)))
+		return MQRC_SYNCPOINT_LIMIT_REACHED;
+	return MQRC_NONE;
+}
+
 /**
  * kmq_call_make_room - let no window take the unit of work beyond its limit
  * @conn: connection
@@ -245,8 +262,7 @@ static inline void kmq_call_make_room(struct kmq_conn *conn, u32 more)
 	struct kmq_unit *uow = &conn->uow;
 
 	if (unlikely(uow->promised) &&
-	    (u64)uow->count + uow->promised + more >
-	    READ_ONCE(conn->qmgr->attrs.max_uncommitted_msgs))
+	    (s64)uow->promised + more > kmq_call_unit_room(conn))
 		kmq_windows_withdraw(uow);
 }
 

@@ -265,7 +265,7 @@ static u32 kmq_get_check_unit(const struct kmq_conn *conn, u32 steps)
 {
 	if (unlikely(steps & KMQ_GET_SKIP_BACKOUT) && conn->uow.has_mark)
 		return MQRC_SECOND_MARK_NOT_ALLOWED;
-	return kmq_get_check_room(conn, 1);
+	return kmq_call_check_unit(conn, 1);
 }
 
 /* Lines 20 and 21, of a get in logical order. */

@@ -125,17 +125,6 @@ static __always_inline u32 kmq_get_check_locked(const struct kmq_get_run *run)
 	return MQRC_NONE;
 }
 
-/* May the unit of work get @more messages (G-UOW-7, G-UOW-10)? 0 or the reason. */
-static inline u32 kmq_get_check_room(const struct kmq_conn *conn, u32 more)
-{
-	if (unlikely(conn->uow.doomed))
-		return MQRC_BACKED_OUT;
-	if (unlikely(conn->uow.count + more >
-		     READ_ONCE(conn->qmgr->attrs.max_uncommitted_msgs)))
-		return MQRC_SYNCPOINT_LIMIT_REACHED;
-	return MQRC_NONE;
-}
-
 /* A group is got in a unit of work or outside of one, all of it (G-UOW-4). */
 static inline u32 kmq_get_check_setting(const struct kmq_get_run *run,
 					bool syncpoint)

@@ -69,7 +69,7 @@ static u32 kmq_get_check_uow(struct kmq_get_run *run, const struct kmq_msg *msg)
 			return reason;
 	}
 	if (take->syncpoint)
-		return kmq_get_check_room(conn, take->count +
+		return kmq_call_check_unit(conn, take->count +
 					  !!(run->traits & KMQ_GOT_REPORT));
 	/* G-RAS-4 */
 	return take->segmented && msg->persistent && conn->uow.open ?

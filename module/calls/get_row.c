@@ -32,7 +32,7 @@ static __always_inline bool kmq_get_is_alike(const struct kmq_get_plan *plan,
 static bool kmq_get_row_has_room(const struct kmq_get_run *run)
 {
 	return !run->take.syncpoint ||
-	       !kmq_get_check_room(run->take.handle->conn, run->count);
+	       !kmq_call_check_unit(run->take.handle->conn, run->count);
 }
 
 /**

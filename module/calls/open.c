@@ -277,13 +277,12 @@ static u32 kmq_open_run(struct kmq_open_call *call, struct kmq_route *route)
 	return kmq_open_routed(call, may, route);
 }
 
-/* Where the name leads to (MQOD.ResolvedQName, P-RES-1, P-RES-2). */
+/* Where the name leads to (MQOD.ResolvedQName). */
 static void kmq_open_resolved(const struct kmq_handle *handle,
 			      struct kmq_open *cmd)
 {
 	const struct kmq_route *route = handle->route;
-	const u8 *q = handle->queue->name;
-	const u8 *qmgr = handle->queue->qmgr->name;
+	const u8 *q, *qmgr;
 
 	cmd->out_flags = 0;
 	if (route) {
@@ -294,9 +293,9 @@ static void kmq_open_resolved(const struct kmq_handle *handle,
 	if (route && route->instances) {
 		q = route->instances->name;
 		qmgr = NULL;
-	} else if (route && !(cmd->options & MQOO_RESOLVE_LOCAL_Q)) {
-		q = route->dest.q;
-		qmgr = route->dest.qmgr;
+	} else {
+		kmq_dest_names(route ? &route->dest : NULL, handle->queue,
+			       cmd->options & MQOO_RESOLVE_LOCAL_Q, &q, &qmgr);
 	}
 	memcpy(cmd->out_resolved_q_name, q, KMQ_NAME_LEN);
 	if (qmgr)

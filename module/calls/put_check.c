@@ -279,11 +279,6 @@ static u32 kmq_put_check_way(const struct kmq_put_run *run)
 	return MQRC_NONE;
 }
 
-static u32 kmq_put_check_doom(const struct kmq_put_run *run)
-{
-	return run->conn->uow.doomed ? MQRC_BACKED_OUT : MQRC_NONE;
-}
-
 /**
  * kmq_put_check_any - what would refuse any put in the unit of work, room apart
  * @handle: handle
@@ -298,7 +293,7 @@ u32 kmq_put_check_any(struct kmq_handle *handle)
 	run.dest = NULL;
 	run.no_dest = MQRC_NONE;
 	return kmq_put_check_object(&run) ?: kmq_put_check_open(&run, 0) ?:
-	       kmq_put_check_way(&run) ?: kmq_put_check_doom(&run);
+	       kmq_put_check_way(&run) ?: kmq_call_check_unit(run.conn, 0);
 }
 
 /**
@@ -326,16 +321,10 @@ u32 kmq_put_check_state(const struct kmq_put_run *run, u32 index)
 		return reason;
 	if (READ_ONCE(queue->depth) >= READ_ONCE(queue->attrs.max_q_depth))
 		return MQRC_Q_FULL;
-	if (plan->syncpoint) {
-		reason = kmq_put_check_doom(run);
-		if (reason)
-			return reason;
-		if (uow->count >=
-		    READ_ONCE(run->conn->qmgr->attrs.max_uncommitted_msgs))
-			return MQRC_SYNCPOINT_LIMIT_REACHED;
-	} else if (plan->steps & KMQ_PUT_CUT && plan->persistent && uow->open) {
+	if (plan->syncpoint)
+		return kmq_call_check_unit(run->conn, 1);
+	if (plan->steps & KMQ_PUT_CUT && plan->persistent && uow->open)
 		return MQRC_UOW_NOT_AVAILABLE;
-	}
 	return MQRC_NONE;
 }
 

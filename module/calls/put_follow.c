@@ -60,13 +60,6 @@ static u32 kmq_put_reports(struct kmq_put_run *run, struct kmq_unit *unit,
 	return reason;
 }
 
-static bool kmq_put_exceeds_limit(const struct kmq_put_run *run, u32 more)
-{
-	kmq_call_make_room(run->conn, more);
-	return run->conn->uow.count + more >
-	       READ_ONCE(run->conn->qmgr->attrs.max_uncommitted_msgs);
-}
-
 /* Return: 0, or why the put fails for what it would bring about. */
 static u32 kmq_put_effects(struct kmq_put_run *run, struct kmq_unit *unit,
 			   u32 *count)
@@ -79,9 +72,10 @@ static u32 kmq_put_effects(struct kmq_put_run *run, struct kmq_unit *unit,
 	if (!reason && run->due)
 		triggers = kmq_trigger_make(run->queue, &made);
 	*count += triggers;
-	if (!reason && run->plan->syncpoint &&
-	    kmq_put_exceeds_limit(run, 1 + *count))
-		reason = MQRC_SYNCPOINT_LIMIT_REACHED;
+	if (!reason && run->plan->syncpoint) {
+		kmq_call_make_room(run->conn, 1 + *count);
+		reason = kmq_call_check_unit(run->conn, 1 + *count);
+	}
 	/* Before anybody can see it. */
 	kmq_trigger_settle(run->queue, run->due, triggers && !reason);
 	if (reason)

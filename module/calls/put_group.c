@@ -9,6 +9,7 @@
 #include "calls/put_group.h"
 #include "common/id.h"
 #include "common/limits.h"
+#include "engine/item.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
 #include "engine/store.h"
@@ -254,9 +255,9 @@ void kmq_put_retain(struct kmq_retained *last, const struct kmq_put_plan *plan,
 {
 	s32 length = item->length;
 
-	/* A report stands for what it is about. */
-	if (kmq_put_is_segment(item) && plan->stored.msg_type == MQMT_REPORT)
-		length = item->original_length;
+	if (kmq_put_is_segment(item))
+		length = kmq_segment_extent(&plan->stored, length,
+					    item->original_length);
 	kmq_retained_set_flags(last, item->flags);
 	last->logical = plan->logical;
 	last->syncpoint = plan->syncpoint;

@@ -9,7 +9,7 @@
 #include "engine/queue_lock.h"
 
 /* The limits may be lowered below what is there. */
-static u32 kmq_room_left(u32 limit, u32 used)
+static u32 kmq_room_left(s64 limit, u32 used)
 {
 	return used < limit ? limit - used : 0;
 }
@@ -25,8 +25,7 @@ static u32 kmq_put_room_msgs(const struct kmq_handle *handle)
 		return 0;
 	return min(kmq_room_left(READ_ONCE(queue->attrs.max_q_depth),
 				 kmq_queue_depth_now(queue)),
-		   kmq_room_left(READ_ONCE(qmgr->attrs.max_uncommitted_msgs),
-				 conn->uow.count + conn->uow.promised));
+		   kmq_room_left(kmq_call_unit_room(conn), conn->uow.promised));
 }
 
 /**

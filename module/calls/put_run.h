@@ -322,16 +322,17 @@ static __always_inline u32 kmq_put_join(struct kmq_put_run *run, u32 index, u32 
 {
 	struct kmq_conn *conn = run->conn;
 	struct kmq_unit *uow = &conn->uow;
-	u32 limit = READ_ONCE(conn->qmgr->attrs.max_uncommitted_msgs);
+	u32 reason;
 
 	kmq_call_make_room(conn, count);
-	if (unlikely(uow->doomed || uow->count >= limit)) {
-		run->reason = kmq_put_check_state(run, index);
+	reason = kmq_call_check_unit(conn, 1);
+	if (unlikely(reason)) {
+		run->reason = kmq_put_check_state(run, index) ?: reason;
 		return 0;
 	}
 	run->part = kmq_uow_join(uow, run->queue);
 	if (run->part)
-		return min(count, limit - uow->count);
+		return clamp_t(s64, kmq_call_unit_room(conn), 1, count);
 	kmq_put_not_made(run, index, -ENOMEM);
 	return 0;
 }

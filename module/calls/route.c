@@ -127,7 +127,7 @@ static u32 kmq_route_local(struct kmq_conn *conn, struct kmq_queue *node,
 	if (reason)
 		return reason;
 	if (options & KMQ_OO_GET &&
-	    (dest->remote || dest->queue->qmgr != conn->qmgr))
+	    kmq_dest_is_away(dest, conn->qmgr))
 		return MQRC_OPTION_NOT_VALID_FOR_TYPE;
 	if (kmq_route_spreads(node, names, options))
 		return kmq_route_cluster(conn, node->name, node, options,

@@ -9,10 +9,9 @@
 static void kmq_queue_arrive(struct kmq_queue *queue, struct kmq_msg *msg,
 			     int priority)
 {
-	if (queue->attrs.msg_delivery_sequence == KMQ_DELIVERY_FIFO)
-		priority = queue->attrs.def_priority;
 	msg->queue = queue;
-	msg->key = kmq_key(priority, ++queue->last_arrival);
+	msg->key = kmq_queue_next_key(queue, priority);
+	queue->last_arrival++;
 	queue->total_puts++;
 	queue->last_put_time = msg->put_time;
 }
@@ -23,7 +22,7 @@ static void kmq_queue_arrive(struct kmq_queue *queue, struct kmq_msg *msg,
  * @msg: filled message that nobody else knows, prepared if it has a group part
  * @priority: its priority, 0..9
  *
- * The place is fixed now and for good (M-PRI-3, M-PRI-4). The message counts
+ * The place is fixed now and for good. The message counts
  * for the depth; the caller inserts it or gives it to a unit of work.
  */
 void kmq_queue_admit_locked(struct kmq_queue *queue, struct kmq_msg *msg,

@@ -12,6 +12,14 @@ void kmq_queue_pass_locked(struct kmq_queue *queue, struct kmq_msg *msg,
 			   int priority, bool syncpoint);
 void kmq_queue_insert_locked(struct kmq_queue *queue, struct kmq_msg *msg);
 
+/* The place of the next message of a priority, for good (M-PRI-3, M-PRI-4). */
+static inline u64 kmq_queue_next_key(const struct kmq_queue *queue, int priority)
+{
+	if (queue->attrs.msg_delivery_sequence == KMQ_DELIVERY_FIFO)
+		priority = queue->attrs.def_priority;
+	return kmq_key(priority, queue->last_arrival + 1);
+}
+
 /* Messages come to a place, before they are there. */
 static inline void kmq_window_arrival_locked(struct kmq_queue *queue, u64 key,
 					     u32 count)
@@ -39,9 +47,7 @@ kmq_run_admit_locked(struct kmq_queue *queue, struct kmq_msg **msgs,
 	u32 i;
 
 	lockdep_assert_held(&queue->lock);
-	if (queue->attrs.msg_delivery_sequence == KMQ_DELIVERY_FIFO)
-		priority = queue->attrs.def_priority;
-	key = kmq_key(priority, queue->last_arrival + 1);
+	key = kmq_queue_next_key(queue, priority);
 	kmq_window_arrival_locked(queue, key, count);
 	for (i = 0; i < count; i++) {
 		struct kmq_msg *msg = msgs[i];

@@ -28,25 +28,6 @@ static __always_inline void kmq_take_single(struct kmq_take *take,
 	take->backout_count = msg->backout_count;
 }
 
-/*
- * The first candidate that has not expired; those that have are discarded
- * (G-EXP-1). Uncommitted messages do not expire.
- */
-static __always_inline struct kmq_msg *kmq_take_first(struct kmq_queue *queue,
-						      struct kmq_take *take)
-{
-	struct kmq_msg *msg;
-
-	while ((msg = kmq_search_first(&queue->store, &take->want))) {
-		if (likely(!msg->deadline) || msg->own_put ||
-		    !kmq_msg_expired(msg, ktime_get_ns()))
-			break;
-		kmq_queue_expire_locked(queue, msg);
-		cond_resched();
-	}
-	return msg;
-}
-
 static __always_inline void kmq_take_remove(struct kmq_queue *queue,
 					    struct kmq_take *take,
 					    struct kmq_msg *first)
@@ -66,7 +47,7 @@ static __always_inline enum kmq_take_result
 kmq_take_first_locked(struct kmq_queue *queue, struct kmq_take *take,
 		      kmq_decide_t decide)
 {
-	struct kmq_msg *msg = kmq_take_first(queue, take);
+	struct kmq_msg *msg = kmq_queue_first_live(queue, &take->want);
 	enum kmq_take_result result;
 
 	if (!msg)
@@ -91,7 +72,7 @@ kmq_take_first_locked(struct kmq_queue *queue, struct kmq_take *take,
  * @take: the get
  * @decide: says what to do with the message
  *
- * Expired messages that the get comes upon are discarded (G-EXP-1); if it asks
+ * Expired messages that the get comes upon are discarded; if it asks
  * for something complete all of the queue are, as they could be in the way
  * (G-EXP-3). Locks and the unit of work of the getter must not change meanwhile:
  * the caller is the getter, or the getter waits.

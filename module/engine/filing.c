@@ -24,18 +24,6 @@ static u64 kmq_waiter_own_reach(const struct kmq_waiter *waiter)
 RB_DECLARE_CALLBACKS_MAX(static, kmq_waiter_reach, struct kmq_waiter, node, u64,
 			 reach, kmq_waiter_own_reach)
 
-/**
- * kmq_filing_any - does any message suit a waiter?
- * @waiter: the waiter
- */
-bool kmq_filing_any(const struct kmq_waiter *waiter)
-{
-	const struct kmq_search *want = waiter->want;
-
-	return !want->flags && !want->need_flags && !want->min_level &&
-	       !want->from;
-}
-
 static const struct {
 	u32 want;
 	u32 shape;

@@ -96,7 +96,6 @@ struct kmq_file {
 	struct rb_root askers;
 };
 
-bool kmq_filing_any(const struct kmq_waiter *waiter);
 void kmq_file_init(struct kmq_file *file);
 void kmq_file_add(struct kmq_file *file, struct kmq_waiter *waiter);
 void kmq_file_del(struct kmq_file *file, struct kmq_waiter *waiter);

@@ -361,20 +361,6 @@ static struct kmq_member *kmq_item_report(const struct kmq_group *group,
 }
 
 /**
- * kmq_segment_length - bytes of the logical message a segment stands for
- * @msg: a segment
- *
- * Return: its data length, for a report the length of the segment it is about
- * (M-SEG-2).
- */
-s32 kmq_segment_length(const struct kmq_msg *msg)
-{
-	if (kmq_msg_is_report(msg))
-		return msg->member->original_length;
-	return msg->length;
-}
-
-/**
  * kmq_group_next - first message of a group in physical order
  * @group: the group
  * @from: smallest key that will do

@@ -43,6 +43,19 @@ static inline bool kmq_is_last_segment(const struct kmq_msg *msg)
 	return msg->msg_flags & MQMF_LAST_SEGMENT;
 }
 
+/* Bytes that a segment stands for: a report for those it is about (M-SEG-2). */
+static inline s32 kmq_segment_extent(const struct kmq_md *md, s32 length,
+				     s32 original_length)
+{
+	return md->msg_type == MQMT_REPORT ? original_length : length;
+}
+
+static inline s32 kmq_segment_length(const struct kmq_msg *msg)
+{
+	return kmq_segment_extent(&msg->md, msg->length,
+				  msg->member->original_length);
+}
+
 /* The kind of segments with @segments' identifiers that are no grouped heads. */
 static inline enum kmq_item_kind
 kmq_segments_kind(const struct kmq_segments *segments)
@@ -72,7 +85,6 @@ struct kmq_member *kmq_item_segment(const struct kmq_group *group,
 				    s32 offset, s32 feedback);
 bool kmq_item_same_place(const struct kmq_member *a,
 			 const struct kmq_member *b);
-s32 kmq_segment_length(const struct kmq_msg *msg);
 struct kmq_msg *kmq_group_next(const struct kmq_group *group, u64 from);
 struct kmq_member *kmq_item_of_kind(const struct kmq_group *group,
 				    s32 seq, enum kmq_item_kind kind,

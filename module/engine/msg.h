@@ -227,19 +227,6 @@ static inline bool kmq_msg_is_report(const struct kmq_msg *msg)
 	return msg->md.msg_type == MQMT_REPORT;
 }
 
-/* Does getting it touch nothing but the message and its group? */
-static inline bool kmq_msg_is_quiet(const struct kmq_msg *msg)
-{
-	return !msg->deadline && hlist_empty(&msg->marks) &&
-	       !(msg->md.report & MQRO_COD);
-}
-
-/* Is there no more to getting it than to hand it over? */
-static inline bool kmq_msg_is_plain(const struct kmq_msg *msg)
-{
-	return !msg->member && !msg->msg_flags && kmq_msg_is_quiet(msg);
-}
-
 struct kmq_msg *kmq_msg_alloc(u32 length, bool member);
 int kmq_msg_fill(struct kmq_msg *msg, struct iov_iter *from);
 int kmq_msg_copy_out(const struct kmq_msg *msg, u32 length,

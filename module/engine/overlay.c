@@ -173,11 +173,7 @@ struct kmq_msg *kmq_overlay_peek_locked(struct kmq_queue *queue,
 	queue->store.showing = false;
 	if (want->min_level)
 		kmq_queue_expire_until_locked(queue, now);
-	while ((msg = kmq_search_first(&queue->store, want))) {
-		if (!msg->deadline || !kmq_msg_expired(msg, now))
-			break;
-		kmq_queue_expire_locked(queue, msg);
-	}
+	msg = kmq_queue_first_live(queue, want);
 	queue->store.showing = true;
 	kmq_overlay_hide_locked(queue, handle);
 	queue->store.showing = false;

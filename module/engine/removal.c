@@ -36,18 +36,6 @@ static inline void kmq_queue_untie(struct kmq_queue *queue, struct kmq_msg *msg)
 }
 
 /**
- * kmq_queue_detach_locked - a message the queue is no longer charged with leaves
- *	it for good
- * @queue: its queue, locked
- * @msg: message outside the store; gone afterwards
- */
-void kmq_queue_detach_locked(struct kmq_queue *queue, struct kmq_msg *msg)
-{
-	kmq_queue_untie(queue, msg);
-	kmq_msg_drop(msg);
-}
-
-/**
  * kmq_queue_retire_locked - kmq_queue_forget_locked(), but keep the memory
  * @queue: its queue, locked
  * @msg: message outside the store that counts no more
@@ -69,15 +57,12 @@ void kmq_queue_retire_locked(struct kmq_queue *queue, struct kmq_msg *msg,
 void kmq_queue_forget_locked(struct kmq_queue *queue, struct kmq_msg *msg)
 {
 	kmq_queue_uncharge(queue, msg);
-	kmq_queue_detach_locked(queue, msg);
+	kmq_queue_untie(queue, msg);
+	kmq_msg_drop(msg);
 }
 
-/**
- * kmq_queue_discard_locked - end a message that has expired or is purged
- * @queue: its queue, locked
- * @msg: message in the store, perhaps one that its locker shows there just now
- */
-void kmq_queue_discard_locked(struct kmq_queue *queue, struct kmq_msg *msg)
+/* A message leaves the store and counts no more, though nobody has got it. */
+static void kmq_queue_withdraw(struct kmq_queue *queue, struct kmq_msg *msg)
 {
 	lockdep_assert_held(&queue->lock);
 	kmq_store_del(&queue->store, msg);
@@ -87,6 +72,16 @@ void kmq_queue_discard_locked(struct kmq_queue *queue, struct kmq_msg *msg)
 	/* Who is just being offered it must see that it is gone. */
 	msg->state = KMQ_MSG_TAKEN;
 	kmq_queue_uncount(queue, msg);
+}
+
+/**
+ * kmq_queue_discard_locked - end a message that has expired or is purged
+ * @queue: its queue, locked
+ * @msg: message in the store, perhaps one that its locker shows there just now
+ */
+void kmq_queue_discard_locked(struct kmq_queue *queue, struct kmq_msg *msg)
+{
+	kmq_queue_withdraw(queue, msg);
 	kmq_queue_forget_locked(queue, msg);
 }
 
@@ -106,12 +101,8 @@ void kmq_queue_expire_locked(struct kmq_queue *queue, struct kmq_msg *msg)
 		kmq_queue_discard_locked(queue, msg);
 		return;
 	}
-	kmq_store_del(&queue->store, msg);
-	if (msg->was_locked)
-		queue->locked--;
-	msg->state = KMQ_MSG_TAKEN;
-	kmq_queue_uncount(queue, msg);
-	list_move_tail(&msg->link, &queue->expired);
+	kmq_queue_withdraw(queue, msg);
+	list_add_tail(&msg->link, &queue->expired);
 	/* Should nobody do it before. */
 	kmq_queue_sweep_within(queue, 1);
 }

@@ -4,11 +4,11 @@
 
 #include <linux/types.h>
 #include "engine/queue.h"
+#include "engine/search.h"
 
 struct kmq_msg;
 struct kmq_queue;
 
-void kmq_queue_detach_locked(struct kmq_queue *queue, struct kmq_msg *msg);
 void kmq_queue_retire_locked(struct kmq_queue *queue, struct kmq_msg *msg,
 			     struct kmq_msg **spares);
 void kmq_queue_forget_locked(struct kmq_queue *queue, struct kmq_msg *msg);
@@ -65,6 +65,25 @@ static inline struct kmq_msg *kmq_row_next(const struct kmq_msg *msg, u64 until)
 	struct kmq_msg *next = kmq_store_plain_next(msg);
 
 	return next && kmq_row_admits(next, until) ? next : NULL;
+}
+
+/*
+ * The first candidate that has not expired; those that have are discarded
+ * (G-EXP-1). Uncommitted messages do not expire.
+ */
+static __always_inline struct kmq_msg *
+kmq_queue_first_live(struct kmq_queue *queue, const struct kmq_search *want)
+{
+	struct kmq_msg *msg;
+
+	while ((msg = kmq_search_first(&queue->store, want))) {
+		if (likely(!msg->deadline) || msg->own_put ||
+		    !kmq_msg_expired(msg, ktime_get_ns()))
+			break;
+		kmq_queue_expire_locked(queue, msg);
+		cond_resched();
+	}
+	return msg;
 }
 
 #endif /* KMQ_REMOVAL_H */

@@ -159,21 +159,18 @@ static int kmq_put_group_out(const struct kmq_put *cmd,
 				 offsetof(struct kmq_md_ext, reply_q));
 }
 
-/* Where the message went (P-RES-1, P-RES-2). */
+/* Where the message went. */
 static int kmq_put_dest_out(const struct kmq_put_run *run,
 			    const struct kmq_put *cmd, u32 *flags)
 {
 	const struct kmq_dest *dest = run->dest;
-	const u8 *q = run->queue->name;
-	const u8 *qmgr = run->queue->qmgr->name;
+	const u8 *q, *qmgr;
 	struct kmq_md_ext __user *ext = u64_to_user_ptr(cmd->ext);
 
-	if (dest && (dest->remote || run->queue->qmgr != run->conn->qmgr))
+	if (dest && kmq_dest_is_away(dest, run->conn->qmgr))
 		*flags |= KMQ_PUT_OUT_REMOTE;
-	if (dest && !(cmd->options & MQPMO_RESOLVE_LOCAL_Q)) {
-		q = dest->q;
-		qmgr = dest->qmgr;
-	}
+	kmq_dest_names(dest, run->queue, cmd->options & MQPMO_RESOLVE_LOCAL_Q,
+		       &q, &qmgr);
 	return kmq_words_to_user(ext->dest_q, q, KMQ_NAME_LEN) ?:
 	       kmq_words_to_user(ext->dest_qmgr, qmgr, KMQ_NAME_LEN);
 }

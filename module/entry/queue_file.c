@@ -303,8 +303,7 @@ static __poll_t kmq_definition_poll(struct file *file, poll_table *wait)
 	if (!way || kmq_dest_generation(way) != qf->way_generation)
 		return EPOLLERR;
 	poll_wait(file, &way->queue->poll, wait);
-	/* To be put to alone (O-RES-1) */
-	away = way->remote || way->queue->qmgr != named->qmgr;
+	away = kmq_dest_is_away(way, named->qmgr);
 	return kmq_queue_events(way->queue, NULL,
 				!away && !READ_ONCE(named->attrs.inhibit_get),
 				!kmq_dest_inhibited(way));

@@ -208,7 +208,7 @@ static void kmq_edit_make_locked(struct kmq_edit *edit)
 
 /*
  * Tell those who may wait for that. Where they have waited gets end if they were
- * opened through what leads elsewhere now (G-WAIT-11).
+ * opened through what leads elsewhere now.
  */
 static void kmq_edit_tell(struct kmq_edit *edit)
 {

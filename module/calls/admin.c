@@ -278,7 +278,7 @@ void kmq_admin_list(struct kmq_qmgr *qmgr, struct kmq_list *cmd, u8 *names)
  * @qmgr: queue manager
  * @cmd: the command
  *
- * Stopping backs out what is uncommitted (U-CMIT-4).
+ * Stopping backs out what is uncommitted.
  *
  * Return: 0 or -EINVAL.
  */

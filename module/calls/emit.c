@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0
 /*
  * Messages that the queue manager makes itself: putting them to a queue by name,
- * and the dead-letter queue for those that cannot be put (P-REP-11, O-TRIG-8).
+ * and the dead-letter queue for those that cannot be put.
  *
  * Such a message is placed uncommitted, in the unit of work of its cause or in
  * one that the caller ends at once. So its cause can still fail. No lock is held
@@ -255,7 +255,7 @@ static void kmq_emit_fill_dlh(const struct kmq_qmgr *qmgr, struct kmq_dlh *dlh,
 	memcpy(dlh->put_time, text + 8, sizeof(dlh->put_time));
 }
 
-/* P-REP-11, P-REP-14: the message again, behind a dead-letter header. */
+/* P-REP-14: the message again, behind a dead-letter header. */
 static struct kmq_msg *kmq_emit_dead(const struct kmq_qmgr *qmgr,
 				     const struct kmq_emit_to *to,
 				     const struct kmq_msg *msg, u32 why)

@@ -94,7 +94,7 @@ static u32 kmq_put_effects(struct kmq_put_run *run, struct kmq_unit *unit,
  *
  * For a put that asks for reports of arrival, or one in a unit of work to a queue
  * with triggers: all goes into a private unit of work, so that all of it comes about
- * or nothing (U-LIM-1).
+ * or nothing.
  *
  * Return: 1; 0: nothing has been placed, the message is freed.
  */

@@ -10,7 +10,7 @@
  * kmq_member_level - how complete the surroundings of a message are
  * @msg: message with a group part, in the store
  *
- * Return: KMQ_LEVEL_* by M-SEG-3, M-GRP-4, G-CPL-2.
+ * Return: KMQ_LEVEL_* by M-SEG-3, G-CPL-2.
  */
 int kmq_member_level(const struct kmq_msg *msg)
 {

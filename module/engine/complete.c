@@ -22,8 +22,7 @@ static bool kmq_member_less(const struct rb_node *a, const struct rb_node *b)
  * @store: the store
  * @first: segment with offset 0, in the store
  *
- * Return: is the chain complete that begins with just this segment (G-CPL-11,
- * G-RAS-8)?
+ * Return: is the chain complete that begins with just this segment (G-CPL-11)?
  */
 bool kmq_segments_whole(struct kmq_store *store, const struct kmq_msg *first)
 {

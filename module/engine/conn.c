@@ -326,7 +326,7 @@ static void kmq_conn_end(struct kmq_conn *conn)
 {
 	struct kmq_handle *handle, *next;
 
-	/* What comes back is nothing to tell it about any more (G-SIG-9). */
+	/* What comes back is nothing to tell it about any more. */
 	list_for_each_entry(handle, &conn->handles, conn_link)
 		kmq_handle_drop_signal(handle);
 	kmq_uow_backout(&conn->uow, false);

@@ -5,7 +5,7 @@
  * It does when it becomes visible: put, committed, backed out, unlocked, unmarked.
  * And it does when others come or go: with the last segment that was missing the
  * first one is complete, and when a message leaves, the next one at the same place
- * in its group counts, with which the group may be complete (M-GRP-4, M-SEG-3).
+ * in its group counts, with which the group may be complete.
  * What happened to a group is noted in kmq_store.changed and settled before the
  * lock of the queue is given up. So is everything else here: whoever serves is in
  * the middle of a call of his own, and no message is available to a get that
@@ -309,7 +309,7 @@ void kmq_waiters_ask_locked(struct kmq_queue *queue, struct kmq_msg *msg)
  * @queue: the queue, locked
  *
  * A message that leaves the store can make others available: those of its group,
- * if it stood in front of one that counts now (M-GRP-4, M-SEG-3). Whoever takes
+ * if it stood in front of one that counts now. Whoever takes
  * messages out of the store calls this before the lock is given up (G-WAIT-9).
  */
 void kmq_waiters_settle_locked(struct kmq_queue *queue)

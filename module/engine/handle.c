@@ -124,7 +124,7 @@ void kmq_handle_release_locked(struct kmq_handle *handle,
 }
 
 /**
- * kmq_handle_unlock_locked - end the lock of a handle (G-LCK-9, G-LCK-11)
+ * kmq_handle_unlock_locked - end the lock of a handle (G-LCK-11)
  * @handle: handle
  *
  * Return: false if it had none.
@@ -265,7 +265,7 @@ void kmq_handle_leave_queue(struct kmq_handle *handle)
 	kmq_handle_end_co_op_locked(handle);
 	kmq_handle_unlock_locked(handle);
 	marks = !list_empty(&handle->marks);
-	/* O-TRIG-3; without an input handle there is nothing to be closed. */
+	/* Without an input handle there is nothing to be closed. */
 	if (unlikely(queue->watch) && handle->may & KMQ_MAY_GET &&
 	    queue->qmgr->trigger)
 		due = kmq_trigger_state_locked(queue);

@@ -7,7 +7,7 @@
 #include "engine/queue.h"
 
 #define KMQ_EXPIRY_SWEEP	(5 * HZ)	/* M-EXP-4 */
-#define KMQ_MARK_SWEEP		(HZ / 2)	/* G-MRK-8: within a second */
+#define KMQ_MARK_SWEEP		(HZ / 2)	/* Within a second */
 
 /*
  * Sweeps and frees queues, on whatever processor has time: with many messages that
@@ -38,7 +38,7 @@ static unsigned long kmq_queue_expiry_delay(const struct kmq_queue *queue)
 	u64 deadline = kmq_store_deadline(&queue->store);
 	u64 now;
 
-	/* Somebody may be served when it makes way (G-WAIT-9). */
+	/* Somebody may be served when it makes way. */
 	if (!queue->store.askers)
 		return KMQ_EXPIRY_SWEEP;
 	now = ktime_get_ns();

@@ -45,7 +45,7 @@ static void kmq_take_measure(struct kmq_take *take, const struct kmq_msg *msg,
  * Collect the segments of the logical message that begins with @first, as far as
  * they agree with it in character set and encoding (G-RAS-7, G-RAS-13).
  *
- * Return: is the logical message all there, with what does not agree (G-RAS-11)?
+ * Return: is the logical message all there, with what does not agree?
  */
 static bool kmq_take_gather(struct kmq_store *store, struct kmq_take *take,
 			    struct kmq_msg *first)

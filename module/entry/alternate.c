@@ -17,7 +17,7 @@
 #include "entry/alternate.h"
 
 /**
- * kmq_file_is_owner - does the node belong to the current user? (O-AUTH-3)
+ * kmq_file_is_owner - does the node belong to the current user?
  * @file: file of the node, as it is owned now
  *
  * Return: true for the owner, and for whoever may act as such.

@@ -63,7 +63,7 @@ static int kmq_plain_errno(u32 reason, bool nonblocking)
 	case MQRC_DEF_XMIT_Q_USAGE_ERROR:
 	case MQRC_NO_DESTINATIONS_AVAILABLE:
 		return -ENXIO;
-	/* It leads elsewhere than when it was opened (P-CALL-10). */
+	/* It leads elsewhere than when it was opened. */
 	case MQRC_OBJECT_CHANGED:
 		return -ESTALE;
 	case MQRC_Q_MGR_QUIESCING:

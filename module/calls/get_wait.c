@@ -10,6 +10,7 @@
 #include "engine/queue.h"
 #include "engine/queue_lock.h"
 #include "engine/signal.h"
+#include "engine/sleep.h"
 
 /* Why a wait has ended without a message. */
 static u32 kmq_get_cancel_reason(const struct kmq_waiter *waiter)

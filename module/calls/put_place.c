@@ -33,48 +33,16 @@ static void kmq_put_admit(struct kmq_put_run *run, struct kmq_msg *msg)
 	}
 }
 
-/* To who waits for it, without its being on the queue. Return: done? */
-static bool kmq_put_pass(struct kmq_put_run *run, struct kmq_msg *msg)
+/**
+ * kmq_put_place_one - place a message, and offer it to those who wait
+ * @run: the run; its queue is locked and takes the message
+ * @msg: the message
+ */
+void kmq_put_place_one(struct kmq_put_run *run, struct kmq_msg *msg)
 {
-	struct task_struct *task;
-
-	task = kmq_waiters_pass_locked(run->queue, msg, run->plan->priority);
-	if (!task)
-		return false;
-	run->woken[run->woken_count++] = task;
-	return true;
-}
-
-static __always_inline void kmq_put_place_one(struct kmq_put_run *run,
-					      struct kmq_msg *msg)
-{
-	struct kmq_queue *queue = run->queue;
-
-	if (!run->part && queue->waiters.takers && kmq_put_pass(run, msg))
-		return;
 	kmq_put_admit(run, msg);
 	if (!run->part)
-		kmq_waiters_offer_locked(queue, msg);
-}
-
-/**
- * kmq_put_place_each - place messages one by one
- * @run: the run; its queue is locked and takes the first of them
- * @first: the first put
- * @count: how many
- *
- * As somebody waits for them, or they belong to groups.
- *
- * Return: how many the queue took; if that is not all, @run->reason says why.
- */
-u32 kmq_put_place_each(struct kmq_put_run *run, u32 first, u32 count)
-{
-	u32 done = 0;
-
-	do {
-		kmq_put_place_one(run, run->msgs[first + done]);
-	} while (++done < count && !(run->reason = kmq_put_refusal(run)));
-	return done;
+		kmq_waiters_offer_locked(run->queue, msg);
 }
 
 /**

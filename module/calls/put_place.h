@@ -8,6 +8,7 @@
 #include "engine/dispatch.h"
 #include "engine/queue.h"
 #include "engine/queue_lock.h"
+#include "engine/sleep.h"
 
 /*
  * MQPUT, place: messages that have been made get their places, all of them under
@@ -15,7 +16,7 @@
  * with all its pieces or not at all (P-SEG-5).
  */
 
-u32 kmq_put_place_each(struct kmq_put_run *run, u32 first, u32 count);
+void kmq_put_place_one(struct kmq_put_run *run, struct kmq_msg *msg);
 void kmq_put_place_pieces(struct kmq_put_run *run, struct kmq_msg *first);
 void kmq_put_watch(struct kmq_put_run *run, const struct kmq_msg *first);
 void kmq_put_discard_all(struct kmq_put_run *run, u32 first, u32 count);
@@ -56,6 +57,45 @@ static __always_inline u32 kmq_put_place_run(struct kmq_put_run *run, u32 first,
 			list_add_tail(&msgs[i]->link, &run->part->puts);
 	if (unlikely(done < count))
 		run->reason = MQRC_Q_FULL;
+	return done;
+}
+
+/* To who waits for it, without its being on the queue. Return: done? */
+static __always_inline bool kmq_put_pass(struct kmq_put_run *run,
+					 struct kmq_msg *msg)
+{
+	struct task_struct *task;
+
+	if (run->part || !run->queue->waiters.takers)
+		return false;
+	task = kmq_waiters_pass_locked(run->queue, msg, run->plan->priority);
+	if (!task)
+		return false;
+	run->woken[run->woken_count++] = task;
+	return true;
+}
+
+/**
+ * kmq_put_place_each - place messages one by one
+ * @run: the run; its queue is locked and takes the first of them
+ * @first: the first put
+ * @count: how many
+ *
+ * As somebody waits for them, or they belong to groups.
+ *
+ * Return: how many the queue took; if that is not all, @run->reason says why.
+ */
+static __always_inline u32 kmq_put_place_each(struct kmq_put_run *run,
+					      u32 first, u32 count)
+{
+	u32 done = 0;
+
+	do {
+		struct kmq_msg *msg = run->msgs[first + done];
+
+		if (!kmq_put_pass(run, msg))
+			kmq_put_place_one(run, msg);
+	} while (++done < count && !(run->reason = kmq_put_refusal(run)));
 	return done;
 }
 

@@ -5,17 +5,6 @@
 #include "engine/arrival.h"
 #include "engine/mark.h"
 
-/* A message gets its place and counts as put. */
-static void kmq_queue_arrive(struct kmq_queue *queue, struct kmq_msg *msg,
-			     int priority)
-{
-	msg->queue = queue;
-	msg->key = kmq_queue_next_key(queue, priority);
-	queue->last_arrival++;
-	queue->total_puts++;
-	queue->last_put_time = msg->put_time;
-}
-
 /**
  * kmq_queue_admit_locked - give a new message its place
  * @queue: the queue, locked
@@ -34,32 +23,6 @@ void kmq_queue_admit_locked(struct kmq_queue *queue, struct kmq_msg *msg,
 	if (msg->member)
 		kmq_group_attach(&queue->store, msg);
 	kmq_queue_count(queue, msg);
-	kmq_queue_charge(queue, msg);
-}
-
-/**
- * kmq_queue_pass_locked - a new message goes straight to the getter it is for
- * @queue: the queue, locked
- * @msg: filled message without a group part that nobody else knows; TAKEN
- *	afterwards
- * @priority: its priority, 0..9
- * @syncpoint: it will be part of the getter's unit of work
- *
- * What kmq_queue_admit_locked() and kmq_take_off_locked() come to when nothing
- * happens between them. It has its place, should it have to come back.
- */
-void kmq_queue_pass_locked(struct kmq_queue *queue, struct kmq_msg *msg,
-			   int priority, bool syncpoint)
-{
-	lockdep_assert_held(&queue->lock);
-	kmq_queue_arrive(queue, msg, priority);
-	msg->state = KMQ_MSG_TAKEN;
-	queue->total_gets++;
-	/* Just now, but others may have got something since. */
-	queue->last_get_time = max(queue->last_get_time, msg->put_time);
-	if (!syncpoint)
-		return;
-	queue->uncommitted_gets++;
 	kmq_queue_charge(queue, msg);
 }
 

@@ -8,8 +8,6 @@
 
 void kmq_queue_admit_locked(struct kmq_queue *queue, struct kmq_msg *msg,
 			    int priority);
-void kmq_queue_pass_locked(struct kmq_queue *queue, struct kmq_msg *msg,
-			   int priority, bool syncpoint);
 void kmq_queue_insert_locked(struct kmq_queue *queue, struct kmq_msg *msg);
 
 /* The place of the next message of a priority, for good (M-PRI-3, M-PRI-4). */
@@ -71,6 +69,44 @@ kmq_run_admit_locked(struct kmq_queue *queue, struct kmq_msg **msgs,
 		if (msgs[0]->deadline)
 			kmq_queue_sweep_later(queue);
 	}
+}
+
+/* A message gets its place and counts as put. */
+static inline void kmq_queue_arrive(struct kmq_queue *queue,
+				    struct kmq_msg *msg, int priority)
+{
+	msg->queue = queue;
+	msg->key = kmq_queue_next_key(queue, priority);
+	queue->last_arrival++;
+	queue->total_puts++;
+	queue->last_put_time = msg->put_time;
+}
+
+/**
+ * kmq_queue_pass_locked - a new message goes straight to the getter it is for
+ * @queue: the queue, locked
+ * @msg: filled message without a group part that nobody else knows; TAKEN
+ *	afterwards
+ * @priority: its priority, 0..9
+ * @syncpoint: it will be part of the getter's unit of work
+ *
+ * What kmq_queue_admit_locked() and kmq_take_off_locked() come to when nothing
+ * happens between them. It has its place, should it have to come back.
+ */
+static __always_inline void kmq_queue_pass_locked(struct kmq_queue *queue,
+						  struct kmq_msg *msg,
+						  int priority, bool syncpoint)
+{
+	lockdep_assert_held(&queue->lock);
+	kmq_queue_arrive(queue, msg, priority);
+	msg->state = KMQ_MSG_TAKEN;
+	queue->total_gets++;
+	/* Just now, but others may have got something since. */
+	queue->last_get_time = max(queue->last_get_time, msg->put_time);
+	if (!syncpoint)
+		return;
+	queue->uncommitted_gets++;
+	kmq_queue_charge(queue, msg);
 }
 
 #endif /* KMQ_ARRIVAL_H */

@@ -7,6 +7,7 @@
 #include "engine/handle.h"
 #include "engine/signal.h"
 #include "engine/queue.h"
+#include "engine/sleep.h"
 #include "engine/wait.h"
 
 static bool kmq_cancel_concerns(const struct kmq_waiter *waiter,

@@ -25,6 +25,7 @@
 #include "engine/qmgr.h"
 #include "engine/queue.h"
 #include "engine/search.h"
+#include "engine/sleep.h"
 #include "engine/take.h"
 #include "engine/wait.h"
 

@@ -14,6 +14,7 @@
 #include "engine/signal.h"
 #include "engine/qmgr.h"
 #include "engine/queue.h"
+#include "engine/sleep.h"
 
 /**
  * kmq_handle_alloc - make a handle

@@ -11,6 +11,7 @@
 #include "engine/queue_lock.h"
 #include "engine/signal.h"
 #include "engine/queue.h"
+#include "engine/sleep.h"
 
 static void kmq_signal_expired(struct work_struct *work)
 {

@@ -129,15 +129,10 @@ struct kmq_waiter {
 };
 
 void kmq_waiters_init(struct kmq_waiters *waiters);
-void kmq_waiter_add_locked(struct kmq_queue *queue, struct kmq_waiter *waiter,
-			   enum kmq_waiter_set set);
-void kmq_waiter_del_locked(struct kmq_queue *queue, struct kmq_waiter *waiter);
+void kmq_waiter_file_locked(struct kmq_queue *queue, struct kmq_waiter *waiter);
+void kmq_waiter_unfile_locked(struct kmq_queue *queue, struct kmq_waiter *waiter);
+bool kmq_waiter_schedule(u64 deadline);
 void kmq_waiter_spin(const struct kmq_waiter *waiter, u32 ns);
-int kmq_waiter_sleep(struct kmq_queue *queue, struct kmq_waiter *waiter,
-		     u64 deadline);
-void kmq_waiter_let_go(struct task_struct *task);
-void kmq_waiter_wake_locked(struct kmq_queue *queue, struct kmq_waiter *waiter,
-			    int state);
 void kmq_waiter_owns_locked(struct kmq_queue *queue, struct kmq_waiter *waiter);
 
 void kmq_waiters_cancel_locked(struct kmq_queue *queue, enum kmq_cancel why);
@@ -151,26 +146,6 @@ void kmq_waiters_cancel_conn_locked(struct kmq_queue *queue, const void *conn,
 static inline u32 kmq_waiters_signals(const struct kmq_waiters *waiters)
 {
 	return waiters->total - waiters->count;
-}
-
-/**
- * kmq_waiter_end_locked - end a wait
- * @queue: the queue, locked
- * @waiter: a waiter with a task in state KMQ_WAITING; gone afterwards
- * @state: its new state
- *
- * Return: the task, to be woken with kmq_waiter_let_go().
- */
-static inline struct task_struct *
-kmq_waiter_end_locked(struct kmq_queue *queue, struct kmq_waiter *waiter,
-		      int state)
-{
-	struct task_struct *task = get_task_struct(waiter->task);
-
-	kmq_waiter_del_locked(queue, waiter);
-	/* Pairs with the acquire in kmq_waiter_sleep(), (C) above. */
-	smp_store_release(&waiter->state, state);
-	return task;
 }
 
 #endif /* KMQ_WAIT_H */

@@ -19,6 +19,7 @@
 #include "engine/queue.h"
 #include "engine/queue_lock.h"
 #include "engine/removal.h"
+#include "engine/sleep.h"
 #include "engine/take_end.h"
 #include "engine/upkeep.h"
 

@@ -24,6 +24,20 @@ TEST_F(q, example)
 	EXPECT_EQ(0, depth(Q));
 }
 
+/* G-EXP-1: more of them than are discarded at one go; none that lives is. */
+TEST_F(q, very_many_in_front)
+{
+	int i;
+
+	for (i = 0; i < 2500; i++)
+		PUT("OK", self->h, "e exp=1");
+	PUTS(self->h, "v1 exp=36000; v2 exp=36000");
+	nap(PAST);
+	GET("v1", self->k, "");
+	EXPECT_EQ(1, depth(Q));
+	GET("v2", self->k, "");
+}
+
 /* M-EXP-1, P-EXP-1 */
 TEST_F(q, values)
 {

@@ -79,6 +79,10 @@ static __always_inline bool kmq_get_is_prepared(struct kmq_get_run *run,
 						struct kmq_queue *queue,
 						u32 steps)
 {
+	/* So many are not discarded on the way of a search, at one go. */
+	if (unlikely(queue->store.expiring_count > KMQ_AT_ONCE) &&
+	    !queue->store.clear_upto && !kmq_queue_expire_some_locked(queue))
+		return false;
 	return kmq_queue_cleared_locked(queue) &&
 	       kmq_search_prepare(&queue->store, &run->take.want, steps);
 }

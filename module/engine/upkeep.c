@@ -142,6 +142,20 @@ static u32 kmq_queue_sweep_expired(struct kmq_queue *queue, u64 now, u32 left)
 	return left;
 }
 
+/**
+ * kmq_queue_expire_some_locked - end some of the messages that have expired
+ * @queue: the queue, locked
+ *
+ * Return: true if none is left.
+ */
+bool kmq_queue_expire_some_locked(struct kmq_queue *queue)
+{
+	u32 left = kmq_queue_sweep_expired(queue, ktime_get_ns(), KMQ_AT_ONCE);
+
+	kmq_waiters_settle_locked(queue);
+	return left;
+}
+
 /* Return: is there more to be swept now? */
 static bool kmq_queue_sweep_some(struct kmq_queue *queue, u64 now)
 {

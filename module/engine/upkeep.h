@@ -4,6 +4,7 @@
 
 #include "engine/queue.h"
 
+bool kmq_queue_expire_some_locked(struct kmq_queue *queue);
 void kmq_queue_report_expired(struct kmq_queue *queue);
 void kmq_queue_purge_locks_locked(struct kmq_queue *queue);
 void kmq_queue_purge_locked(struct kmq_queue *queue);

@@ -424,6 +424,11 @@ static void late_all(void)
 	late.fill.describe = describe_expiring;
 	fill_queue(&late.fill, 0, depth);
 	watch(&late, "all.expire", "messages that expire", wait_for_expiry);
+	/* Before the sweep comes. */
+	fill_queue(&late.fill, 0, depth);
+	sleep_until(now_ns() + 200000000ULL);
+	late.call.gmo.MatchOptions = MQMO_NONE;
+	watch(&late, "all.expired", "browse past expired ones", try_get);
 	late_close(&late);
 }
 

@@ -93,6 +93,32 @@ TEST_F(q, sizes)
 	EXPECT_EQ(0, depth(Q));
 }
 
+/* Less data than the MQMDE it is said to begin with, also after a put that had it. */
+TEST_F(q, shorter_than_its_mde)
+{
+	static char data[80];
+	const struct kmq_put good = {
+		.size = sizeof(good), .flags = KMQ_PUT_MDE, .pmo_version = 1,
+		.md_version = 1, .length = sizeof(data), .data = (uintptr_t)data,
+		.context_fd = -1,
+		.md = { .msg_type = MQMT_DATAGRAM, .expiry = MQEI_UNLIMITED },
+	};
+	int fd = kmq_object_fd(self->h->hc, self->h->ho);
+	struct kmq_put p;
+	int length;
+
+	for (length = -1; length < MQMDE_LENGTH_2; length++) {
+		p = good;
+		ASSERT_EQ(0, ioctl(fd, KMQ_IOC_PUT, &p));
+		ASSERT_EQ(MQRC_NONE, p.out_reason);
+		p = good;
+		p.length = length;
+		ASSERT_EQ(-1, ioctl(fd, KMQ_IOC_PUT, &p));
+		ASSERT_EQ(EINVAL, errno);
+	}
+	EXPECT_EQ(MQMDE_LENGTH_2 + 1, depth(Q));
+}
+
 /* --- modes ------------------------------------------------------------------ */
 
 static struct kmq_define define_cmd(const char *name)

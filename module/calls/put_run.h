@@ -53,7 +53,8 @@ kmq_put_fits_plan(const struct kmq_put_run *run, const struct kmq_put_io *io,
 	       plan->pmo_version == cmd->pmo_version &&
 	       plan->md_version == cmd->md_version &&
 	       plan->flags == cmd->flags && !(cmd->conn_fd | cmd->out_flags) &&
-	       (u32)cmd->length <= (u32)plan->max_length &&
+	       cmd->length >= (s32)plan->skip &&
+	       cmd->length <= plan->max_length &&
 	       (cmd->data || !cmd->length) &&
 	       kmq_put_head_equal(&plan->given, &cmd->md) &&
 	       (likely(!(plan->present & ~KMQ_MD_GROUP)) ||

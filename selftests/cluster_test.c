@@ -475,6 +475,28 @@ TEST_F(cluster, local_instance)
 	ASSERT_STREQ("OK", alter_qmgr("useq=0"));
 }
 
+/* P-ONE-3: an MQPUT1 that named this queue manager binds no later one to it. */
+TEST_F(cluster, put1_after_one_by_full_name)
+{
+	MQLONG cc, rc;
+	int i;
+
+	ASSERT_STREQ("OK", define(CQ, "fifo cluster=KT useq=1"));
+	for (i = 0; i < 9; i++) {
+		MQPMO pmo = { MQPMO_DEFAULT };
+		MQMD md = { MQMD_DEFAULT };
+		MQOD od = { MQOD_DEFAULT };
+
+		FIELD_SET(od.ObjectName, CQ);
+		if (!i)
+			FIELD_SET(od.ObjectQMgrName, QM);
+		MQPUT1(self->c, &od, &md, &pmo, 1, "x", &cc, &rc);
+		ASSERT_STREQ("OK", outcome(cc, rc));
+	}
+	EXPECT_EQ(3, depth(CQ));
+	EXPECT_STREQ("2 2 2", depths());
+}
+
 /* O-INQ-7, O-RES-1: what a cluster queue without an instance here allows */
 TEST_F(cluster, inquire_only)
 {

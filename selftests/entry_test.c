@@ -565,6 +565,44 @@ TEST_F(q, report_through_a_definition)
 	chmod(DIRECTORY "qmgr", 0660);
 }
 
+/* The user takes the node away from himself between two pairs of MQPUT1. */
+static void try_put1(char *answer)
+{
+	MQHCONN hc = conn();
+	MQLONG cc, rc;
+	int i;
+
+	for (i = 0; i < 4; i++) {
+		MQPMO pmo = { MQPMO_DEFAULT };
+		MQMD md = { MQMD_DEFAULT };
+		MQOD od = { MQOD_DEFAULT };
+
+		FIELD_SET(od.ObjectName, Q);
+		FIELD_SET(md.ReplyToQ, R);
+		md.Report = MQRO_COA;
+		chmod(DIRECTORY "queue/" R, i < 2 ? 0600 : 0);
+		MQPUT1(hc, &od, &md, &pmo, 1, "x", &cc, &rc);
+		say(answer, outcome(cc, rc));
+	}
+}
+
+static const char *put1s_of_one_connection(void)
+{
+	AS_USER(try_put1(answer));
+}
+
+/* O-AUTH-4: each MQPUT1 is an open, and looks at rights anew. */
+TEST_F(q, reports_of_put1)
+{
+	reply_queue(_metadata, "");
+	far_away();
+	ASSERT_STREQ("OK", define(R, "remote rname=FAR rqm=" X));
+	ASSERT_EQ(0, chown(DIRECTORY "queue/" R, USER, USER));
+	EXPECT_STREQ("OK OK OK OK", put1s_of_one_connection());
+	EXPECT_EQ(2, depth(X));
+	chmod(DIRECTORY "qmgr", 0660);
+}
+
 static void try_handle(char *answer)
 {
 	MQHCONN hc = conn();

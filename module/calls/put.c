@@ -29,12 +29,14 @@ static noinline void kmq_put1_make(struct kmq_put_run *run,
 	cache->last = run->plan - cache->plans;
 }
 
-static bool kmq_put1_is_known(const struct kmq_put_run *run)
+static bool kmq_put1_is_known(const struct kmq_put_run *run,
+			      const struct kmq_names *names)
 {
 	const struct kmq_put1_cache *cache = &run->conn->put1;
 
 	return cache->queue && cache->named == run->named->uid &&
 	       cache->may == run->may &&
+	       cache->anywhere == kmq_name_is_blank(names->qmgr) &&
 	       cache->changes == kmq_qmgr_changes(run->conn->qmgr);
 }
 
@@ -59,6 +61,7 @@ static void kmq_put1_resolve(struct kmq_put_run *run, const struct kmq_put_io *i
 	kmq_put1_forget(cache);
 	cache->named = run->named->uid;
 	cache->may = run->may;
+	cache->anywhere = kmq_name_is_blank(names->qmgr);
 	cache->changes = kmq_qmgr_changes(run->conn->qmgr);
 	run->reason = kmq_route_find(run->conn, run->named, names,
 				     MQOO_OUTPUT | MQOO_BIND_NOT_FIXED, &route);
@@ -96,7 +99,7 @@ void kmq_call_put1(struct kmq_put_run *run, const struct kmq_put_io *io,
 		kmq_put_fail(run, io, 0);
 		return;
 	}
-	if (by_node && kmq_put1_is_known(run)) {
+	if (by_node && kmq_put1_is_known(run, names)) {
 		run->queue = run->conn->put1.queue;
 		kmq_put1_make(run, io);
 	} else {

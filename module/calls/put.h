@@ -74,12 +74,14 @@ struct kmq_uow_queue;
 /* A run may find that it needs these though its plan does not: */
 #define KMQ_PUT_ORDERED	BIT(10)	/* group fields, or the handle is inside a group */
 #define KMQ_PUT_EFFECTS	BIT(11)	/* it brings about others, in one step with it */
+/* MQPUT1 has looked at the rights to a node, whose changes nobody counts. */
+#define KMQ_PUT_RIGHTS	BIT(12)
 /* Such a put has a run for itself. */
 #define KMQ_PUT_ALONE	(KMQ_PUT_REMOTE | KMQ_PUT_CUT | KMQ_PUT_REPORTS | \
 			 KMQ_PUT_ROUTED | KMQ_PUT_PASSED)
 /* What has been found for it need not hold for the next one. */
 #define KMQ_PUT_ONCE	(KMQ_PUT_REMOTE | KMQ_PUT_CUT | KMQ_PUT_ROUTED | \
-			 KMQ_PUT_PASSED)
+			 KMQ_PUT_PASSED | KMQ_PUT_RIGHTS)
 
 /* put_check.c */
 int kmq_put_check_abi(const struct kmq_put *cmd);

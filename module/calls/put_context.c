@@ -203,6 +203,8 @@ static bool kmq_put_reply_names(struct kmq_put_run *run, struct kmq_md_ext *ext,
 		return false;
 	}
 	may = asks && kmq_dev_may_open(definition, current_cred());
+	if (asks && !run->handle)
+		run->plan->steps |= KMQ_PUT_RIGHTS;
 	kmq_queue_put(definition);
 	return may;
 }

@@ -69,6 +69,7 @@ struct kmq_put_plan {
  * struct kmq_put1_cache - what the last MQPUT1 of a connection came to
  * @queue: local queue that it led to, referenced; NULL: nothing is remembered
  * @named: kmq_queue.uid of the definition that was named
+ * @anywhere: no queue manager was named, which matters to a cluster queue
  * @may: what the caller was allowed to do
  * @changes: kmq_qmgr.changes from before the name was resolved
  * @plans: plans, as a handle has them
@@ -77,6 +78,7 @@ struct kmq_put_plan {
 struct kmq_put1_cache {
 	struct kmq_queue *queue;
 	u32 named;
+	bool anywhere;
 	u32 may;
 	u32 changes;
 	u32 last;

@@ -116,6 +116,11 @@ static bool kmq_waiter_serve(struct kmq_queue *queue, struct kmq_waiter *waiter,
 
 	if (!waiter->task)
 		return kmq_waiter_signal(queue, waiter, offer);
+	/* It must not find what is being cleared: let it help with that first. */
+	if (unlikely(queue->store.clear_upto)) {
+		kmq_waiter_wake_locked(queue, waiter, KMQ_WAIT_RETRY);
+		return true;
+	}
 	switch (kmq_take_choose_locked(queue, waiter->take,
 				       waiter->take->decide)) {
 	case KMQ_TAKE_NONE:

@@ -31,7 +31,7 @@ struct task_struct;
 enum kmq_waiter_state {
 	KMQ_WAITING,
 	KMQ_WAIT_SERVED,	/* the get has been carried out */
-	KMQ_WAIT_RETRY,		/* look again, you need more room */
+	KMQ_WAIT_RETRY,		/* look again: nobody can do it for you */
 	KMQ_WAIT_CANCELED,	/* see @cancel */
 };
 

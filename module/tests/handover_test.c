@@ -330,6 +330,26 @@ static void kmq_taker_canceled(struct kunit *test)
 	kmq_fix_leave(&g[0].waiter);
 }
 
+/* G-CPL-9: a member that CLEAR is about to discard completes no group. */
+static void kmq_taker_during_clear(struct kunit *test)
+{
+	struct kmq_queue *queue = kmq_fix_of(test)->queues[0];
+	u32 last = MQMF_MSG_IN_GROUP | MQMF_LAST_MSG_IN_GROUP;
+	struct kmq_fix_waiter w;
+
+	kmq_fix_put(test, queue,
+		    KMQ_SPEC(.group = 1, .flags = MQMF_MSG_IN_GROUP));
+	kmq_fix_wait(&w, kmq_fix_open(test, 0, 0, KMQ_MAY_GET), true);
+	w.get.take.want.min_level = KMQ_LEVEL_GROUP;
+	kmq_fix_stand(&w);
+	queue->store.clear_upto = queue->last_arrival;
+	kmq_fix_put(test, queue, KMQ_SPEC(.group = 1, .seq = 2, .flags = last));
+	KUNIT_EXPECT_EQ(test, w.waiter.state, KMQ_WAIT_RETRY);
+	KUNIT_EXPECT_EQ(test, queue->depth, 2);
+	kmq_fix_given(&w);
+	kmq_fix_leave(&w.waiter);
+}
+
 static struct kunit_case kmq_taker_cases[] = {
 	KUNIT_CASE(kmq_taker_passed),
 	KUNIT_CASE(kmq_taker_restored),
@@ -339,6 +359,7 @@ static struct kunit_case kmq_taker_cases[] = {
 	KUNIT_CASE(kmq_taker_offered),
 	KUNIT_CASE(kmq_taker_decided),
 	KUNIT_CASE(kmq_taker_canceled),
+	KUNIT_CASE(kmq_taker_during_clear),
 	{}
 };
 

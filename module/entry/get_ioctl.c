@@ -28,8 +28,12 @@ struct kmq_user_run {
 
 static noinline int kmq_get_user_copy(const struct kmq_get_run *run)
 {
+	const struct kmq_msg *msg = run->take.msgs[0];
 	struct iov_iter to kmq_uninit;
 
+	if (run->traits == KMQ_GOT_TRUNCATED && kmq_msg_is_brief(msg))
+		return kmq_bytes_to_user(u64_to_user_ptr(run->cmds->data),
+					 msg->data, run->cmds->length);
 	kmq_data_iter(&to, ITER_DEST, run->cmds->data, run->cmds->length);
 	return kmq_get_copy(run, &to);
 }
@@ -253,33 +257,27 @@ fault:
 }
 
 /**
- * kmq_file_get - KMQ_IOC_GET of a caller who knows just what we do
+ * kmq_file_get - KMQ_IOC_GET
  * @file: file of the queue
  * @user: the command
  *
- * Return: 0 or a negative errno; 1: it is any other one, nothing has happened.
+ * Return: 0 or a negative errno.
  */
-int kmq_file_get(struct file *file, void __user *user)
+long kmq_file_get(struct file *file, void __user *user)
 {
 	struct kmq_handle *handle = kmq_bound_handle(file);
 	struct kmq_get cmd kmq_uninit;
 	struct kmq_user_gets gets = { &cmd, 1, user };
 
-	if (unlikely(!handle || kmq_get_copy_in(&cmd, user) ||
-		     cmd.size != sizeof(cmd)))
-		return 1;
-	return min(kmq_get_user(handle, &gets), 0);
-}
+	if (unlikely(kmq_get_copy_in(&cmd, user) ||
+		     cmd.size != sizeof(cmd))) {
+		int err = kmq_copy_command_in(&cmd, sizeof(cmd), sizeof(cmd),
+					      user);
 
-/* Of any other one. */
-int kmq_file_get_cmd(struct file *file, union kmq_command *cmd)
-{
-	struct kmq_request *request = kmq_request_of(cmd);
-	struct kmq_handle *handle = kmq_bound_handle(file);
-	struct kmq_user_gets gets = { &cmd->get, 1, request->user };
-
-	if (!handle)
+		if (err)
+			return err;
+	}
+	if (unlikely(!handle))
 		return -ENOTCONN;
-	request->published = true;
-	return min(kmq_user_get_some(handle, &gets), 0);
+	return min(kmq_get_user(handle, &gets), 0);
 }

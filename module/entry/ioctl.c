@@ -71,25 +71,34 @@ void kmq_file_become(struct file *file, const struct file_operations *fops)
 
 /**
  * kmq_copy_command_in - get the kernel copy of a command
- * @request: request with @size set: the size the caller knows
+ * @cmd: gets it, with the size that the caller knows in its first field
  * @size: the size known here
+ * @min_size: smallest size that a caller may know
  * @user: the command
  *
  * Every byte of the copy is the caller's or zero. What is behind the size known
  * here has to be looked through, hence the limit: nobody may make the kernel read
  * as much as he likes.
  *
- * Return: 0, -EFAULT, -E2BIG.
+ * Return: 0, -EFAULT, -EINVAL, -E2BIG.
  */
-int kmq_copy_command_in(struct kmq_request *request, size_t size,
+int kmq_copy_command_in(void *cmd, size_t size, size_t min_size,
 			void __user *user)
 {
-	if (unlikely(request->size > PAGE_SIZE))
+	u32 given;
+	int err;
+
+	if (get_user(given, (u32 __user *)user))
+		return -EFAULT;
+	if (unlikely(given < min_size))
+		return -EINVAL;
+	if (unlikely(given > PAGE_SIZE))
 		return -E2BIG;
-	if (unlikely(request->size != size))
-		return copy_struct_from_user(&request->cmd, size, user,
-					     request->size);
-	return kmq_words_from_user(&request->cmd, user, size);
+	err = likely(given == size) ? kmq_words_from_user(cmd, user, size) :
+	      copy_struct_from_user(cmd, size, user, given);
+	/* It may have changed since; only the first look counts. */
+	*(u32 *)cmd = given;
+	return err;
 }
 
 /*
@@ -121,7 +130,7 @@ static bool kmq_copy_whole_in(struct kmq_request *request, size_t size,
  *
  * Return: 0 or -EFAULT.
  */
-int kmq_copy_command_out(const struct kmq_request *request, size_t size)
+static int kmq_copy_command_out(const struct kmq_request *request, size_t size)
 {
 	if (unlikely(request->size != size))
 		return copy_to_user(request->user, &request->cmd,
@@ -137,7 +146,7 @@ int kmq_copy_command_out(const struct kmq_request *request, size_t size)
  *
  * Return: 0 or -EFAULT.
  */
-inline int kmq_request_answer(const struct kmq_request *request, size_t size)
+static int kmq_request_answer(const struct kmq_request *request, size_t size)
 {
 	const struct kmq_command_head *head = (void *)&request->cmd;
 
@@ -178,15 +187,11 @@ long kmq_ioctl(struct file *file, unsigned int number, unsigned long arg,
 	request.user = user;
 	request.published = false;
 	if (!kmq_copy_whole_in(&request, op->size, user)) {
-		if (get_user(request.size, (u32 __user *)user))
-			return -EFAULT;
-		if (unlikely(request.size < op->min_size))
-			return -EINVAL;
-		err = kmq_copy_command_in(&request, op->size, user);
+		err = kmq_copy_command_in(&request.cmd, op->size, op->min_size,
+					  user);
 		if (unlikely(err))
 			return err;
-		/* It may have changed since; only the first look counts. */
-		head->size = request.size;
+		request.size = head->size;
 	}
 	err = op->run(file, &request.cmd);
 	if (err)

@@ -31,7 +31,6 @@ union kmq_command {
 	struct kmq_resolve resolve;
 	struct kmq_close close;
 	struct kmq_put put;
-	struct kmq_get get;
 	struct kmq_vec vec;
 	struct kmq_signal_status signal_status;
 	struct kmq_put_room put_room;
@@ -107,10 +106,8 @@ struct kmq_op {
 void kmq_file_become(struct file *file, const struct file_operations *fops);
 long kmq_ioctl(struct file *file, unsigned int number, unsigned long arg,
 	       const struct kmq_op *ops, unsigned int count);
-int kmq_copy_command_in(struct kmq_request *request, size_t size,
+int kmq_copy_command_in(void *cmd, size_t size, size_t min_size,
 			void __user *user);
-int kmq_copy_command_out(const struct kmq_request *request, size_t size);
-int kmq_request_answer(const struct kmq_request *request, size_t size);
 int kmq_ioctl_info(union kmq_command *cmd, u32 node,
 		   const struct kmq_qmgr *qmgr);
 int kmq_ioctl_inquire(struct kmq_attrs *cmd, struct kmq_qmgr *qmgr,
@@ -128,8 +125,7 @@ struct kmq_node;
 int kmq_inquire_by_name(struct kmq_attrs *cmd, struct kmq_qmgr *qmgr);
 struct kmq_conn *kmq_conn_from_fd(int fd, struct file **file);
 
-int kmq_file_put(struct file *file, void __user *user);
-int kmq_file_put_cmd(struct file *file, union kmq_command *cmd);
+long kmq_file_put(struct file *file, void __user *user);
 int kmq_queue_put1(struct file *file, union kmq_command *cmd);
 u32 kmq_vec_put_run(struct kmq_handle *handle, struct kmq_vec_puts *room,
 		    u32 count, void __user *user, size_t stride, bool *failed,

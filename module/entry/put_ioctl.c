@@ -297,69 +297,41 @@ static __always_inline u32 kmq_put_user(struct kmq_put_run *run, u32 count)
 	return done;
 }
 
-/* One that is not worth a way of its own. */
-static noinline int kmq_put_user_one(struct kmq_put_run *run)
-{
-	run->context_file = NULL;
-	kmq_call_put(run, &kmq_put_user_io, 1);
-	kmq_put_user_end(run);
-	return run->err;
-}
-
 /* --- MQPUT --------------------------------------------------------------------- */
 
-/* A run of one, but for how it is carried out. */
-static __always_inline void kmq_put_run_of_one(struct kmq_put_run *run,
-					       struct kmq_handle *handle,
-					       struct kmq_put *cmd,
-					       struct kmq_put_item *item,
-					       void __user *user)
-{
-	kmq_put_run_through(run, handle);
-	run->cmds = cmd;
-	run->items = item;
-	run->user = user;
-	run->stride = 0;
-}
-
 /**
- * kmq_file_put - KMQ_IOC_PUT of a caller who knows just what we do
+ * kmq_file_put - KMQ_IOC_PUT
  * @file: file of the queue
  * @user: the command
  *
- * Return: 0 or a negative errno; 1: it is any other one, nothing has happened.
+ * Return: 0 or a negative errno.
  */
-int kmq_file_put(struct file *file, void __user *user)
+long kmq_file_put(struct file *file, void __user *user)
 {
 	struct kmq_handle *handle = kmq_bound_handle(file);
 	struct kmq_put_item item kmq_uninit;
 	struct kmq_put_run run kmq_uninit;
 	struct kmq_put cmd kmq_uninit;
-
 	/* What is behind out_flags is output, and nobody looks at it. */
-	if (unlikely(!handle || kmq_words_from_user(&cmd, user,
-						    offsetof(struct kmq_put,
-							     out_put_time)) ||
-		     cmd.size != sizeof(cmd)))
-		return 1;
-	kmq_put_run_of_one(&run, handle, &cmd, &item, user);
+	const size_t input = offsetof(struct kmq_put, out_put_time);
+
+	if (unlikely(kmq_words_from_user(&cmd, user, input) ||
+		     cmd.size != sizeof(cmd))) {
+		int err = kmq_copy_command_in(&cmd, sizeof(cmd), sizeof(cmd),
+					      user);
+
+		if (err)
+			return err;
+	}
+	if (unlikely(!handle))
+		return kmq_put_check_abi(&cmd) ?: -ENOTCONN;
+	kmq_put_run_through(&run, handle);
+	run.cmds = &cmd;
+	run.items = &item;
+	run.user = user;
+	run.stride = 0;
 	kmq_put_user(&run, 1);
 	return run.err;
-}
-
-/* Of any other one. */
-int kmq_file_put_cmd(struct file *file, union kmq_command *cmd)
-{
-	struct kmq_request *request = kmq_request_of(cmd);
-	struct kmq_handle *handle = kmq_bound_handle(file);
-	struct kmq_put_item item kmq_uninit;
-	struct kmq_put_run run kmq_uninit;
-
-	if (!handle)
-		return kmq_put_check_abi(&cmd->put) ?: -ENOTCONN;
-	request->published = true;
-	kmq_put_run_of_one(&run, handle, &cmd->put, &item, request->user);
-	return kmq_put_user_one(&run);
 }
 
 /**

@@ -94,30 +94,6 @@ static int kmq_vec_put_some(struct kmq_vec_call *call, u32 count)
 	return err;
 }
 
-/* The next entry, which is not of the size we know or cannot be read. */
-static noinline int kmq_vec_entry(struct kmq_vec_call *call)
-{
-	void __user *user = kmq_vec_at(call, call->done);
-	struct kmq_request request kmq_uninit;
-	union kmq_command *cmd = &request.cmd;
-	u32 want = call->is_put ? sizeof(cmd->put) : sizeof(cmd->get);
-	int err;
-
-	if (get_user(request.size, (u32 __user *)user))
-		return -EFAULT;
-	if (request.size < want)
-		return -EINVAL;
-	err = kmq_copy_command_in(&request, want, user);
-	if (err)
-		return err;
-	if (call->is_put) {
-		call->run->put.cmds[0] = cmd->put;
-		return kmq_vec_put_some(call, 1);
-	}
-	call->run->get[0] = cmd->get;
-	return kmq_vec_get_some(call, 1);
-}
-
 /*
  * The next entries, as many as can be read. Those that lie close together are
  * copied at one go: what is behind a fault is not there.
@@ -139,8 +115,11 @@ static __always_inline u32 kmq_vec_copy_in(const struct kmq_vec_call *call,
 	return i;
 }
 
-/* Copy at most @count entries in. Return: how many of the first are of @size. */
-static __always_inline u32 kmq_vec_fetch(const struct kmq_vec_call *call,
+/*
+ * Copy at most @count entries in; one that is not of @size comes alone. Return: how
+ * many, or a negative errno.
+ */
+static __always_inline int kmq_vec_fetch(const struct kmq_vec_call *call,
 					 void *to, u32 count, size_t size)
 {
 	u32 i;
@@ -150,26 +129,29 @@ static __always_inline u32 kmq_vec_fetch(const struct kmq_vec_call *call,
 	for (i = 0; i < count; i++)
 		if (*(u32 *)(to + i * size) != size)
 			break;
-	return i;
+	if (likely(i))
+		return i;
+	return kmq_copy_command_in(to, size, size,
+				   kmq_vec_at(call, call->done)) ?: 1;
 }
 
 static int kmq_vec_puts(struct kmq_vec_call *call)
 {
-	u32 count = kmq_vec_fetch(call, call->run->put.cmds, KMQ_VEC_RUN,
+	int count = kmq_vec_fetch(call, call->run->put.cmds, KMQ_VEC_RUN,
 				  sizeof(struct kmq_put));
 
-	return count ? kmq_vec_put_some(call, count) : kmq_vec_entry(call);
+	return count < 0 ? count : kmq_vec_put_some(call, count);
 }
 
 /* Entries behind the one that will find the queue empty are not worth copying. */
 static int kmq_vec_gets(struct kmq_vec_call *call)
 {
 	u32 there = READ_ONCE(call->handle->queue->store.count);
-	u32 count = kmq_vec_fetch(call, call->run->get,
+	int count = kmq_vec_fetch(call, call->run->get,
 				  min_t(u32, KMQ_VEC_RUN, there + 1),
 				  sizeof(struct kmq_get));
 
-	return count ? kmq_vec_get_some(call, count) : kmq_vec_entry(call);
+	return count < 0 ? count : kmq_vec_get_some(call, count);
 }
 
 static int kmq_vec_carry_out(struct kmq_vec_call *call)

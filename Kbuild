@@ -10,27 +10,28 @@ KMQ_VERSION := 1.0.0
 # above.
 
 kmq-entry-y := $(addprefix entry/, \
-	       main.o ioctl.o conn_file.o queue_file.o put_ioctl.o \
-	       get_ioctl.o ext.o vec.o window_file.o admin_file.o plain.o \
-	       display_ioctl.o alternate.o)
+	admin_file.o alternate.o conn_file.o display_ioctl.o ext.o \
+	get_ioctl.o ioctl.o main.o plain.o put_ioctl.o queue_file.o vec.o \
+	window_file.o)
 
 kmq-calls-y := $(addprefix calls/, \
-	       call.o connect.o open.o put.o put_check.o put_plan.o put_group.o \
-	       put_make.o put_place.o put_follow.o cut.o put_room.o put_context.o get.o \
-	       get_window.o get_finish.o get_row.o get_wait.o get_check.o get_want.o \
-	       get_decide.o get_answer.o inquire.o route.o xmit.o dynamic.o \
-	       report.o emit.o trigger.o event.o admin.o control.o)
+	admin.o call.o connect.o control.o cut.o dynamic.o emit.o event.o \
+	get.o get_answer.o get_check.o get_decide.o get_finish.o get_row.o \
+	get_wait.o get_want.o get_window.o inquire.o open.o put.o \
+	put_check.o put_context.o put_follow.o put_group.o put_make.o \
+	put_place.o put_plan.o put_room.o report.o route.o trigger.o xmit.o)
 
 kmq-admin-y := $(addprefix admin/, \
-	       dev.o admin_object.o attr.o display.o cluster.o qmgrs.o relied.o \
-	       resolve.o definition.o edit.o instances.o)
+	admin_object.o attr.o cluster.o definition.o dev.o display.o edit.o \
+	instances.o qmgrs.o relied.o resolve.o)
 
 kmq-engine-y := $(addprefix engine/, \
-		class.o segments.o complete.o token.o askers.o names.o state.o clear.o \
-		msg.o msg_data.o context.o store.o group.o item.o chain.o search.o mark.o \
-		queue.o queue_lock.o arrival.o removal.o upkeep.o handle.o filing.o wait.o dispatch.o cancel.o \
-		signal.o take.o take_end.o overlay.o uow.o uow_end.o conn.o qmgr.o object.o watch.o \
-		window.o account.o owner.o)
+	account.o arrival.o askers.o cancel.o chain.o class.o clear.o \
+	complete.o conn.o context.o dispatch.o filing.o group.o handle.o \
+	item.o mark.o msg.o msg_data.o names.o object.o overlay.o owner.o \
+	qmgr.o queue.o queue_lock.o removal.o search.o segments.o signal.o \
+	state.o store.o take.o take_end.o token.o uow.o uow_end.o upkeep.o \
+	wait.o watch.o window.o)
 
 kmq-common-y := common/attr_table.o
 

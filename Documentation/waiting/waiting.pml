@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-only */
 /*
  * How gets wait for messages, as a model for spin. What it shows and how to run
- * it: Documentation/waiting.md. The code: module/engine/wait.c, take.c, get.c, conn.c,
+ * it: Documentation/waiting.md. The code: module/engine/sleep.h, take.c, get.c, conn.c,
  * signal.c; names in comments are those of functions there.
  *
  * One of GETS, BREAK and SIGNALS says who takes part. With PASSES a put may hand
@@ -150,7 +150,7 @@ inline choose(w, m)
 	fi
 }
 
-/* kmq_take_apply() */
+/* kmq_take_remove(), kmq_take_hold() */
 inline apply(w, m)
 {
 	if
@@ -266,7 +266,7 @@ inline ask(m)
 	od
 }
 
-/* (C) in wait.c, and a wake-up that took place too early */
+/* (C) in sleep.h, and a wake-up that took place too early */
 inline store_state()
 {
 #ifdef MISTAKE_WAKE_WITHOUT_FENCE
@@ -423,7 +423,7 @@ proctype putter(byte m, last)
 
 /* Getters */
 
-/* kmq_take_keep(), kmq_take_end_browse(): the message is the program's. */
+/* kmq_take_keep_some(), kmq_take_end_browse(): the message is the program's. */
 inline keep(g, m)
 {
 	if
@@ -468,7 +468,7 @@ proctype getter(byte g, gets)
 	fi;
 #endif
 find:
-	/* kmq_get_find() */
+	/* kmq_get_choose() */
 	atomic {
 		!queue_lock ->
 		choose(g, m);
@@ -614,7 +614,7 @@ awake:
 	};
 
 deliver:
-	/* kmq_get_deliver(): it reaches the program, or is put back. */
+	/* kmq_get_hand_out(): it reaches the program, or is put back. */
 	atomic {
 		assert(m != NONE);
 		if

@@ -37,13 +37,15 @@ static struct rb_node **kmq_group_place(struct kmq_store *store, const u8 *id,
  *
  * Return: the group or NULL. A group may have no message in the store.
  */
-struct kmq_group *kmq_group_find(const struct kmq_store *store, const u8 *id)
+struct kmq_group *kmq_group_find(struct kmq_store *store, const u8 *id)
 {
 	struct rb_node *parent;
-	struct rb_node **link =
-		kmq_group_place((struct kmq_store *)store, id, &parent);
 
-	return rb_entry_safe(*link, struct kmq_group, node);
+	/* Who gets in logical order asks for the same one again and again. */
+	if (!store->found || kmq_id_compare(id, store->found->id))
+		store->found = rb_entry_safe(*kmq_group_place(store, id, &parent),
+					     struct kmq_group, node);
+	return store->found;
 }
 
 static struct rb_node **kmq_segments_place(struct kmq_group *group, s32 seq,
@@ -226,6 +228,7 @@ void kmq_group_detach(struct kmq_store *store, struct kmq_msg *msg)
 		kmq_segments_free(store, group, segments);
 	if (refcount_dec_and_test(&group->refs)) {
 		rb_erase(&group->node, &store->groups);
+		store->found = NULL;
 		if (!list_empty(&group->changed))
 			list_del(&group->changed);
 		if (!list_empty(&group->rising))

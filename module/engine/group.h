@@ -123,6 +123,6 @@ void kmq_group_attach(struct kmq_store *store, struct kmq_msg *msg);
 void kmq_group_detach(struct kmq_store *store, struct kmq_msg *msg);
 bool kmq_group_leave(struct kmq_msg *msg);
 
-struct kmq_group *kmq_group_find(const struct kmq_store *store, const u8 *id);
+struct kmq_group *kmq_group_find(struct kmq_store *store, const u8 *id);
 
 #endif /* KMQ_GROUP_H */

@@ -136,17 +136,6 @@ void kmq_item_add(struct kmq_group *group, struct kmq_member *item)
 }
 
 /**
- * kmq_item_del - take an item from its place
- * @group: its group
- * @item: the item, which leads no longer if it did
- */
-void kmq_item_del(struct kmq_group *group, struct kmq_member *item)
-{
-	rb_erase_augmented_cached(&item->item_node, &group->items,
-				  &kmq_leading_keep);
-}
-
-/**
  * kmq_item_set_leads - let an item lead, or no longer
  * @item: an item that does not, or does
  * @leads: it does now
@@ -154,9 +143,32 @@ void kmq_item_del(struct kmq_group *group, struct kmq_member *item)
  */
 void kmq_item_set_leads(struct kmq_member *item, bool leads, bool ends)
 {
+	u32 more = (leads - item->leads) * KMQ_LEADING_ONE;
+	struct rb_node *node = &item->item_node;
+
 	item->leads = leads;
-	item->ends = ends;
-	kmq_leading_keep_propagate(&item->item_node, NULL);
+	if (item->ends != ends) {
+		item->ends = ends;
+		kmq_leading_keep_propagate(node, NULL);
+		return;
+	}
+	/* A count alone changes alike all the way up. */
+	for (; node; node = rb_parent(node))
+		kmq_item_of(node)->leading += more;
+}
+
+/**
+ * kmq_item_del - take an item from its place
+ * @group: its group
+ * @item: the item, which leads no longer if it did
+ */
+void kmq_item_del(struct kmq_group *group, struct kmq_member *item)
+{
+	/* So that the tree finds next to nothing to compute anew. */
+	if (item->leads && !item->ends)
+		kmq_item_set_leads(item, false, false);
+	rb_erase_augmented_cached(&item->item_node, &group->items,
+				  &kmq_leading_keep);
 }
 
 /* The first that leads in a subtree that has such. */

@@ -65,6 +65,7 @@
  * @by_correl_id: messages with a CorrelId that is not null, by (CorrelId, key)
  * @expiring: messages that expire, by (deadline, key)
  * @groups: struct kmq_group by GroupId
+ * @found: the one of them that was asked for last, or NULL
  * @spare: memory for a group object, or NULL; by xchg()
  * @changed: struct kmq_group that lost a message or became more complete, and
  *	about which none of @askers was asked yet; empty whenever the lock is given
@@ -90,6 +91,7 @@ struct kmq_store {
 	struct kmq_tree by_correl_id;
 	struct kmq_tree expiring;
 	struct rb_root groups;
+	struct kmq_group *found;
 	struct kmq_group *spare;
 	struct list_head changed;
 	struct list_head unsettled;

@@ -15,6 +15,7 @@
 #include "admin/dev.h"
 #include "admin/resolve.h"
 #include "calls/emit.h"
+#include "calls/refusal.h"
 #include "calls/xmit.h"
 #include "common/mqi.h"
 #include "engine/arrival.h"
@@ -85,20 +86,14 @@ free:
 static u32 kmq_emit_check(const struct kmq_queue *queue,
 			  const struct kmq_msg *msg)
 {
-	const struct kmq_queue_attrs *attrs = &queue->attrs;
+	u32 reason = kmq_queue_refusal(queue, false);
 
-	if (queue->deleted)
-		return MQRC_UNKNOWN_OBJECT_NAME;
-	if (attrs->inhibit_put)
-		return MQRC_PUT_INHIBITED;
-	if (msg->persistent &&
-	    attrs->definition_type == MQQDT_TEMPORARY_DYNAMIC)
-		return MQRC_PERSISTENT_NOT_ALLOWED;
-	if (msg->length > attrs->max_msg_length)
-		return MQRC_MSG_TOO_BIG_FOR_Q;
-	if (queue->depth >= attrs->max_q_depth)
-		return MQRC_Q_FULL;
-	return MQRC_NONE;
+	/* What is wrong with the message comes before a full queue. */
+	if (reason && reason != MQRC_Q_FULL)
+		return reason;
+	if (msg->length > queue->attrs.max_msg_length)
+		reason = MQRC_MSG_TOO_BIG_FOR_Q;
+	return kmq_persistence_refusal(queue, msg->persistent) ?: reason;
 }
 
 static void kmq_emit_admit(struct kmq_queue *queue, struct kmq_msg *msg,

@@ -7,6 +7,7 @@
 #include <linux/string.h>
 #include "calls/call.h"
 #include "calls/put.h"
+#include "calls/refusal.h"
 #include "calls/route.h"
 #include "calls/xmit.h"
 #include "common/compat.h"
@@ -312,11 +313,8 @@ u32 kmq_put_check_state(const struct kmq_put_run *run, u32 index)
 
 	if (reason)
 		return reason;
-	if (plan->persistent &&
-	    READ_ONCE(queue->attrs.definition_type) ==
-	    MQQDT_TEMPORARY_DYNAMIC)
-		return MQRC_PERSISTENT_NOT_ALLOWED;
-	reason = kmq_put_check_size(run, index);
+	reason = kmq_persistence_refusal(queue, plan->persistent) ?:
+		 kmq_put_check_size(run, index);
 	if (reason)
 		return reason;
 	if (READ_ONCE(queue->depth) >= READ_ONCE(queue->attrs.max_q_depth))

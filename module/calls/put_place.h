@@ -4,6 +4,7 @@
 
 #include "calls/call.h"
 #include "calls/put.h"
+#include "calls/refusal.h"
 #include "engine/arrival.h"
 #include "engine/dispatch.h"
 #include "engine/queue.h"
@@ -24,15 +25,7 @@ void kmq_put_discard_all(struct kmq_put_run *run, u32 first, u32 count);
 /* Line 13 once more, now that nothing can change. */
 static __always_inline u32 kmq_put_refusal(const struct kmq_put_run *run)
 {
-	const struct kmq_queue *queue = run->queue;
-
-	if (unlikely(queue->deleted))
-		return run->handle ? MQRC_Q_DELETED : MQRC_UNKNOWN_OBJECT_NAME;
-	if (unlikely(queue->attrs.inhibit_put))
-		return MQRC_PUT_INHIBITED;
-	if (unlikely(queue->depth >= queue->attrs.max_q_depth))
-		return MQRC_Q_FULL;
-	return MQRC_NONE;
+	return kmq_queue_refusal(run->queue, run->handle);
 }
 
 /*

@@ -101,6 +101,14 @@ $(test_programs): $(obj)/%: $(obj)/%.o $(obj)/tests/fake.o $(archive)
 	@echo '  LD      userlib/$*'
 	@$(CC) $(LDFLAGS) -o $@ $^
 
+# The conversion exit that convert_test finds beside itself.
+$(obj)/tests/convert_test: | $(obj)/tests/EXIT
+$(obj)/tests/EXIT: tests/convert_exit.c $(library)
+	@echo '  LD      userlib/tests/EXIT'
+	@mkdir -p $(@D)
+	@$(CC) -shared -fPIC -Iinclude -Wl,-rpath,$(abspath $(out)) \
+		$(LDFLAGS) -o $@ $^
+
 check: lib $(test_programs)
 	@CC="$(CC)" CXX="$(CXX)" OUT="$(abspath $(out))" \
 		CHECK_FLAGS="$(sanitize)" tests/run $(test_programs) \

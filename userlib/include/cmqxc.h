@@ -986,6 +986,18 @@ typedef void MQENTRY MQ_XCNVC_CALL(
 	PMQLONG pReason);
 typedef MQ_XCNVC_CALL MQPOINTER PMQ_XCNVC_CALL;
 
+/* A data conversion exit; its name is MQStart. */
+typedef void MQENTRY MQ_DATA_CONV_EXIT(
+	PMQDXP  pDataConvExitParms,
+	PMQMD   pMsgDesc,
+	MQLONG  InBufferLength,
+	PMQVOID pInBuffer,
+	MQLONG  OutBufferLength,
+	PMQVOID pOutBuffer);
+typedef MQ_DATA_CONV_EXIT MQPOINTER PMQ_DATA_CONV_EXIT;
+typedef MQ_DATA_CONV_EXIT MQDATACONVEXIT;
+typedef PMQ_DATA_CONV_EXIT PMQDATACONVEXIT;
+
 #if defined(__cplusplus)
 }
 #endif

@@ -18,7 +18,9 @@
 #include <sys/epoll.h>
 #include <time.h>
 
+#include "charset.h"
 #include "control.h"
+#include "convert.h"
 #include "device.h"
 #include "get.h"
 #include "name.h"
@@ -271,25 +273,45 @@ static MQLONG run(struct kmq_object *object, struct kmq_get_call *k,
 
 static void get(struct kmq_control *ctl, struct kmq_conn *conn,
 		struct kmq_consumer *consumer, MQLONG length,
-		struct kmq_callback *call)
+		struct kmq_get_call *k, struct kmq_callback *call)
 {
-	struct kmq_get_call k;
-
 	start_md(&ctl->md, &consumer->md);
 	ctl->gmo = consumer->gmo;
 	ctl->gmo.Options = get_options(consumer);
 	/* Only a message longer than what the program takes is cut. */
 	if (length < consumer->max_length)
 		ctl->gmo.Options &= ~MQGMO_ACCEPT_TRUNCATED_MSG;
-	kmq_get_prepare(&k, consumer->object, &consumer->md, &ctl->gmo, length,
+	kmq_get_prepare(k, consumer->object, &consumer->md, &ctl->gmo, length,
 			ctl->buffer, true);
-	k.md = &ctl->md;
-	call->comp_code = run(consumer->object, &k, &call->reason);
-	call->comp_code = kmq_get_finish(&k, conn, consumer->object,
+	k->md = &ctl->md;
+	call->comp_code = run(consumer->object, k, &call->reason);
+	call->comp_code = kmq_get_finish(k, conn, consumer->object,
 					 call->comp_code, &call->reason,
 					 &call->data_length);
 	call->buffer_length = length;
 	ctl->gmo.Options = consumer->options;
+}
+
+/* The program did not choose the buffer that the result is too long for. */
+KMQ_SLOW void convert_again(struct kmq_control *ctl, struct kmq_conn *conn,
+			    const struct kmq_consumer *consumer,
+			    struct kmq_get_call *k, struct kmq_callback *call)
+{
+	MQLONG length = consumer->max_length;
+
+	if (call->data_length < length / KMQ_TEXT_GROWTH)
+		length = call->data_length * KMQ_TEXT_GROWTH;
+	else
+		k->get.options |= consumer->options &
+				  MQGMO_ACCEPT_TRUNCATED_MSG;
+	if (length <= k->get.length || !grow(ctl, length))
+		return;
+	k->buffer = ctl->buffer;
+	k->get.length = length;
+	call->buffer_length = length;
+	call->reason = k->get.out_reason;
+	call->comp_code = kmq_convert(k, conn, k->get.out_comp_code,
+				      &call->reason, &call->data_length);
 }
 
 /* Get with a buffer that is large enough, as far as MaxMsgLength allows. */
@@ -297,10 +319,15 @@ static void get_whole(struct kmq_control *ctl, struct kmq_conn *conn,
 		      struct kmq_consumer *consumer, struct kmq_callback *call)
 {
 	MQLONG most = consumer->max_length, length, want = FIRST_SIZE;
+	struct kmq_get_call k;
 
 	while (grow(ctl, want)) {
 		length = most < ctl->size ? most : ctl->size;
-		get(ctl, conn, consumer, length, call);
+		get(ctl, conn, consumer, length, &k, call);
+		if (likely(!call->reason))
+			return;
+		if (call->reason == MQRC_CONVERTED_MSG_TOO_BIG)
+			convert_again(ctl, conn, consumer, &k, call);
 		if (call->reason != MQRC_TRUNCATED_MSG_FAILED ||
 		    length == most)
 			return;

@@ -11,9 +11,16 @@
  * kmq_convert() - bring a message that was returned into the form wanted
  * @call: a get that returned a message, its descriptor filled in
  * @conn: its connection
+ * @comp_code: completion code so far
+ * @reason: reason so far; replaced by a warning about conversion
+ * @data_length: DataLength; replaced by that of the result
  *
- * Return: MQRC_NONE or the warning of G-CNV.
+ * After 2120 the message is untouched, and may be tried in a larger buffer.
+ *
+ * Return: completion code.
  */
-MQLONG kmq_convert(struct kmq_get_call *call, const struct kmq_conn *conn);
+__attribute__((cold))
+MQLONG kmq_convert(struct kmq_get_call *call, const struct kmq_conn *conn,
+		   MQLONG comp_code, PMQLONG reason, PMQLONG data_length);
 
 #endif

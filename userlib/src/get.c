@@ -190,21 +190,6 @@ KMQ_INLINE void finish_gmo(const struct kmq_get_call *call,
 	gmo->ReturnedLength = g->out_returned_length;
 }
 
-/* Of several warnings that about conversion goes first (G-RC-2). */
-KMQ_SLOW MQLONG convert(struct kmq_get_call *call, struct kmq_conn *conn,
-			MQLONG comp_code, PMQLONG reason)
-{
-	MQLONG warning;
-
-	if (*reason == MQRC_TRUNCATED_MSG_FAILED)
-		return comp_code;
-	warning = kmq_convert(call, conn);
-	if (!warning)
-		return comp_code;
-	*reason = warning;
-	return MQCC_WARNING;
-}
-
 KMQ_INLINE MQLONG finish(struct kmq_get_call *call, struct kmq_conn *conn,
 			 struct kmq_object *object, MQLONG comp_code,
 			 PMQLONG reason, PMQLONG data_length)
@@ -219,7 +204,7 @@ KMQ_INLINE MQLONG finish(struct kmq_get_call *call, struct kmq_conn *conn,
 	finish_gmo(call, object);
 	*data_length = call->get.out_data_length;
 	if (unlikely(call->get.options & MQGMO_CONVERT))
-		return convert(call, conn, comp_code, reason);
+		return kmq_convert(call, conn, comp_code, reason, data_length);
 	return comp_code;
 }
 

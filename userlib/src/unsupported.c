@@ -2,8 +2,6 @@
 /*
  * Calls that exist, so that programs load, and are not built: 2298.
  */
-#include <cmqxc.h>
-
 #include "internal.h"
 
 #pragma GCC diagnostic ignored "-Wunused-parameter"
@@ -78,16 +76,6 @@ KMQ_API void MQENTRY MQMHBUF(MQHCONN Hconn, MQHMSG Hmsg, PMQVOID pMsgHBufOpts,
 			     MQLONG BufferLength, PMQVOID pBuffer,
 			     PMQLONG pDataLength, PMQLONG pCompCode,
 			     PMQLONG pReason)
-{
-	kmq_fail(pCompCode, pReason, MQRC_FUNCTION_NOT_SUPPORTED);
-}
-
-KMQ_SECOND_NAME(MQXCNVC);
-KMQ_API void MQENTRY MQXCNVC(MQHCONN Hconn, MQLONG Options, MQLONG SourceCCSID,
-			     MQLONG SourceLength, PMQCHAR pSourceBuffer,
-			     MQLONG TargetCCSID, MQLONG TargetLength,
-			     PMQCHAR pTargetBuffer, PMQLONG pDataLength,
-			     PMQLONG pCompCode, PMQLONG pReason)
 {
 	kmq_fail(pCompCode, pReason, MQRC_FUNCTION_NOT_SUPPORTED);
 }

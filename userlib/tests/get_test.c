@@ -461,22 +461,22 @@ static void conversion(void)
 	md.CodedCharSetId = 1208;
 	get(&md, &gmo);
 	RESULT(0, 0);
-	md.CodedCharSetId = 37;
+	md.CodedCharSetId = 7;
 	get(&md, &gmo);
-	RESULT(1, MQRC_NOT_CONVERTED);
+	RESULT(1, MQRC_TARGET_CCSID_ERROR);
 	INT(1208, md.CodedCharSetId);
-	md.CodedCharSetId = 37;
+	md.CodedCharSetId = 7;
 	MQGET(hconn, hobj, &md, &gmo, 0, buffer, &data_length, &cc, &rc);
 	RESULT(0, 0);
-	md.CodedCharSetId = 37;
+	md.CodedCharSetId = 7;
 	result_cc = 1;
 	result_rc = MQRC_TRUNCATED_MSG_FAILED;
 	get(&md, &gmo);
 	RESULT(1, MQRC_TRUNCATED_MSG_FAILED);
 	result_rc = MQRC_INCOMPLETE_GROUP;
-	md.CodedCharSetId = 37;
+	md.CodedCharSetId = 7;
 	get(&md, &gmo);
-	RESULT(1, MQRC_NOT_CONVERTED);
+	RESULT(1, MQRC_TARGET_CCSID_ERROR);
 	stop();
 }
 

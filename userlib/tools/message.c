@@ -8,6 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <cmqxc.h>
+
 #include "tool.h"
 
 #define FIRST_ROOM 65536
@@ -104,6 +106,49 @@ static void message_ask(struct message *message,
 	memcpy(message->md.GroupId, query->group_id, sizeof(query->group_id));
 }
 
+static MQLONG qmgr_ccsid(MQHCONN conn)
+{
+	MQLONG selector = MQIA_CODED_CHAR_SET_ID, ccsid = MQCCSI_UNDEFINED;
+	MQOD od = { MQOD_DEFAULT };
+	MQLONG comp_code, reason;
+	MQHOBJ qmgr;
+
+	od.ObjectType = MQOT_Q_MGR;
+	MQOPEN(conn, &od, MQOO_INQUIRE, &qmgr, &comp_code, &reason);
+	if (comp_code == MQCC_FAILED)
+		return ccsid;
+	MQINQ(conn, qmgr, 1, &selector, 1, &ccsid, 0, NULL, &comp_code,
+	      &reason);
+	MQCLOSE(conn, &qmgr, MQCO_NONE, &comp_code, &reason);
+	return ccsid;
+}
+
+/* Text that outgrew the buffer has been taken and cannot be asked for again. */
+static bool message_convert(struct message *message, MQHCONN conn)
+{
+	MQLONG order = message->md.Encoding & MQENC_INTEGER_MASK;
+	struct message text = { .md = message->md };
+	MQLONG comp_code, reason;
+
+	if (memcmp(message->md.Format, MQFMT_STRING, MQ_FORMAT_LENGTH) ||
+	    message->length > INT32_MAX / 4 ||
+	    !message_grow(&text, 4 * message->length))
+		return false;
+	text.md.CodedCharSetId = qmgr_ccsid(conn);
+	text.md.Encoding = MQENC_NATIVE;
+	MQXCNVC(conn, order * MQDCC_SOURCE_ENC_FACTOR | MQDCC_TARGET_ENC_NATIVE,
+		message->md.CodedCharSetId, message->length, message->data,
+		text.md.CodedCharSetId, text.room, text.data, &text.length,
+		&comp_code, &reason);
+	if (comp_code != MQCC_OK) {
+		message_free(&text);
+		return false;
+	}
+	message_free(message);
+	*message = text;
+	return true;
+}
+
 /* A message that is too long stays where it is and is asked for again. */
 enum message_result message_get(struct message *message,
 				struct session *session,
@@ -131,6 +176,9 @@ enum message_result message_get(struct message *message,
 		tool_call_error("MQGET", session->queue, reason);
 		return MESSAGE_FAILED;
 	}
+	if (reason == MQRC_CONVERTED_MSG_TOO_BIG &&
+	    message_convert(message, session->conn))
+		return MESSAGE_GOT;
 	if (comp_code == MQCC_WARNING)
 		tool_error("MQGET from %s: %s", session->queue,
 			   tool_reason(reason));

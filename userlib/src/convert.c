@@ -122,6 +122,10 @@ MQLONG convert(struct kmq_get_call *call, MQLONG ccsid, PMQLONG reason,
 
 	if (w.out)
 		warning = convert_chain(call, &w, &form);
+	/* Headers that grew must not push out data that had come whole. */
+	if (warning && w.stop == KMQ_WALK_FULL && w.length == w.total &&
+	    call->get.options & MQGMO_ACCEPT_TRUNCATED_MSG)
+		w.stop = warning;
 	/* G-CNV-8 */
 	if (w.stop == KMQ_WALK_FULL &&
 	    !(call->get.options & MQGMO_ACCEPT_TRUNCATED_MSG))

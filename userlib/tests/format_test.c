@@ -255,6 +255,25 @@ static void partly(void)
 	CAME(2110, host);
 }
 
+static void growing_header(void)
+{
+	int e = m == &ours ? 2 : 1;
+
+	header("MQRFH", 1, 4 * e, MQFMT_NONE);
+	chars("éééé", 4 * e);
+	bytes(0xc1, 8);
+}
+
+/* G-CNV-7: converted headers do not push out data that cannot be converted. */
+static void partly_without_room(void)
+{
+	make(MQFMT_RF_HEADER, growing_header);
+	get_ours(host.length, ACCEPT);
+	CAME(2110, host);
+	get_ours(host.length, 0);
+	CAME(2120, host);
+}
+
 static void spoil(void)
 {
 	static const MQLONG odd[] = {
@@ -305,6 +324,7 @@ int main(void)
 		TEST(chain),
 		TEST(one_header),
 		TEST(partly),
+		TEST(partly_without_room),
 		TEST(garbage),
 	};
 

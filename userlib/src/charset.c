@@ -9,11 +9,13 @@
 #include <errno.h>
 #include <iconv.h>
 
-enum { EBCDIC = 1, DBCS = 2 };
+enum { EBCDIC = 1, DBCS = 2, UNICODE = 4 };
 enum { UTF16_NORMAL, UTF16_REVERSED };
 enum direction { DECODE, ENCODE };
 
 #define LAST_CODE_POINT	0x10ffff
+#define FIRST_TAG	0xe0000
+#define LAST_TAG	0xe007f
 
 /* G-CNV-9. Decoders that hold a character back (1255, 1258) do not fit in. */
 static const struct charset {
@@ -21,8 +23,8 @@ static const struct charset {
 	uint8_t flags;
 	char name[13];
 } sets[] = {
-	[UTF16_NORMAL] = { 1200, 0, "UTF-16BE" },
-	[UTF16_REVERSED] = { 1200, 0, "UTF-16LE" },
+	[UTF16_NORMAL] = { 1200, UNICODE, "UTF-16BE" },
+	[UTF16_REVERSED] = { 1200, UNICODE, "UTF-16LE" },
 	{ 37, EBCDIC, "IBM037" },
 	{ 273, EBCDIC, "IBM273" },
 	{ 277, EBCDIC, "IBM277" },
@@ -85,7 +87,7 @@ static const struct charset {
 	{ 1147, EBCDIC, "IBM1147" },
 	{ 1148, EBCDIC, "IBM1148" },
 	{ 1149, EBCDIC, "IBM1149" },
-	{ 1208, 0, "UTF-8" },
+	{ 1208, UNICODE, "UTF-8" },
 	{ 1250, 0, "CP1250" },
 	{ 1251, 0, "CP1251" },
 	{ 1252, 0, "CP1252" },
@@ -105,7 +107,7 @@ static const struct charset {
 	{ 5350, 0, "CP1254" },
 	{ 5352, 0, "CP1256" },
 	{ 5353, 0, "CP1257" },
-	{ 5488, DBCS, "GB18030" },
+	{ 5488, DBCS | UNICODE, "GB18030" },
 };
 
 #define SETS	(sizeof(sets) / sizeof(sets[0]))
@@ -181,9 +183,14 @@ static MQLONG encode(struct pass *p, wchar_t *points, size_t left)
 {
 	char *in = (char *)points;
 
-	for (size_t i = 0; i < left / sizeof(*points); i++)
+	for (size_t i = 0; i < left / sizeof(*points); i++) {
 		if ((uint32_t)points[i] > LAST_CODE_POINT)
 			return MQRC_NOT_CONVERTED;
+		/* iconv() drops the tags that a set lacks without an error. */
+		if (points[i] >= FIRST_TAG && points[i] <= LAST_TAG &&
+		    !(p->to->flags & UNICODE))
+			points[i] = LAST_CODE_POINT;
+	}
 	while (iconv(p->encoder, &in, &left, &p->out, &p->room) == (size_t)-1) {
 		if (errno == E2BIG || !shift_in(p) || !p->room)
 			return MQRC_CONVERTED_MSG_TOO_BIG;

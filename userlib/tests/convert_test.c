@@ -155,6 +155,11 @@ static void substitutes(void)
 	CAME(0, STR(819, LE, "\x1a\x1a\x41"));
 	get(939, LE, 20, 0);
 	CAME(0, STR(939, LE, "\x0e\x45\x62\x0f\x3f\xc1"));
+	stored = STR(1208, LE, "x\U000e0041y");
+	get(819, LE, 20, 0);
+	CAME(0, STR(819, LE, "x\x1ay"));
+	get(1200, BE, 20, 0);
+	CAME(0, STR(1200, BE, "\0x\xdb\x40\xdc\x41\0y"));
 }
 
 static void utf16(void)

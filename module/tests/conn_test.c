@@ -207,7 +207,7 @@ static void kmq_conn_drop_and_call(struct kunit *test)
 	KUNIT_ASSERT_FALSE(test, IS_ERR(task));
 	for (i = 0; i < KMQ_ROUNDS; i++) {
 		while (!kmq_conn_enter(caller.conn))
-			cpu_relax();
+			cond_resched();
 		kmq_fix_open(test, 0, 0, KMQ_MAY_GET);
 		kmq_conn_leave(caller.conn);
 		kmq_drop_last(test);

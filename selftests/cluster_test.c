@@ -703,4 +703,15 @@ TEST_F(cluster, groups_are_balanced)
 	EXPECT_EQ(PRODUCERS * GROUPS, all);
 }
 
+/* P-Q-4: a put like the last one notices a change at the other queue manager */
+TEST_F(cluster, destination_changes)
+{
+	struct mqh *h = opn(self->c, CQ "@QA", "oO");
+
+	EXPECT_STREQ("OK", puts_all(h, "A len=50; B len=50"));
+	alter_at("QA", "len=40");
+	EXPECT_STREQ("F2030", put(h, "C len=50"));
+	EXPECT_EQ(2, depth_at("QA"));
+}
+
 TEST_HARNESS_MAIN

@@ -249,4 +249,21 @@ TEST_F(q, nothing_posted_by_the_end)
 	close(e);
 }
 
+/* G-WAIT-6, P-SEG-5: each piece of a message that is cut up serves a get */
+TEST_F(q, pieces_serve_those_who_wait)
+{
+	struct mqh *x = own("i"), *y = own("i");
+	struct waiter *v, *w;
+
+	ASSERT_STREQ("OK", alter(Q, "len=32"));
+	WAITS(v, x, "WT(20000)", 1);
+	WAITS(w, y, "WT(20000)", 2);
+	PUT("OK", self->h, "A f=A len=48");
+	EXPECT_EQ(0, depth(Q));
+	result(v);
+	result(w);
+	EXPECT_EQ(32, x->dlen);
+	EXPECT_EQ(16, y->dlen);
+}
+
 TEST_HARNESS_MAIN

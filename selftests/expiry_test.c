@@ -179,4 +179,14 @@ TEST_F(q, wait_past_expired_messages)
 	EXPECT_EQ(0, depth(Q));
 }
 
+/* P-SEG-3, G-EXP-1: each piece of a message that was cut up expires */
+TEST_F(q, pieces)
+{
+	ASSERT_STREQ("OK", alter(Q, "len=32"));
+	PUT("OK", self->h, "A f=A len=80 exp=1");
+	nap(150);
+	GET("F2033", self->k, "");
+	EXPECT_EQ(0, depth(Q));
+}
+
 TEST_HARNESS_MAIN

@@ -344,4 +344,19 @@ TEST_F(q, marked_but_not_nothing)
 	FREE(self->k);
 }
 
+/* G-PAR-6: a browse that cannot copy its message does not lock it */
+TEST_F(q, no_lock_for_a_bad_buffer)
+{
+	MQGMO gmo = { MQGMO_DEFAULT };
+	MQMD md = { MQMD_DEFAULT };
+	MQLONG length, cc, rc;
+
+	PUTS(self->h, "A");
+	gmo.Options = MQGMO_BROWSE_FIRST | MQGMO_LOCK;
+	MQGET(self->d, self->k->ho, &md, &gmo, 100, (void *)8, &length, &cc,
+	      &rc);
+	EXPECT_STREQ("F2004", outcome(cc, rc));
+	GET("A", self->h, "");
+}
+
 TEST_HARNESS_MAIN

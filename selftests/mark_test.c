@@ -282,4 +282,20 @@ TEST_F(q, both_kinds)
 	GET("B", c1, "BF UB");
 }
 
+/* G-WAIT-6, G-MRK-7: at once, not when the mark would have timed out */
+TEST_F(q, unmarking_serves_who_waits)
+{
+	struct mqh *x = opn(self->c, Q, "bc"), *y = opn(self->d, Q, "bc");
+	struct waiter *w;
+
+	EXPECT_STREQ("OK", alter_qmgr("markint=-1"));
+	PUTS(self->h, "A");
+	GET("A", x, "BF MK");
+	w = wait_get(y, "BF UB WT(20000)");
+	EXPECT_TRUE(sleepers(Q, 1));
+	GET("A", x, "BF UMK");
+	EXPECT_STREQ("A", result(w));
+	EXPECT_STREQ("OK", alter_qmgr("markint=5000"));
+}
+
 TEST_HARNESS_MAIN

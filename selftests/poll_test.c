@@ -355,4 +355,19 @@ TEST_F(q, disconnect_under_epoll)
 	close(e);
 }
 
+/* G-WAIT-6: a message that no waiting get wants is announced to pollers */
+TEST_F(q, readable_while_others_wait)
+{
+	struct epoll_event event = { .events = EPOLLIN };
+	int fd = epoll_create1(0);
+
+	GET("W2070", self->k, "m=never SIG(-1)");
+	ASSERT_EQ(0, epoll_ctl(fd, EPOLL_CTL_ADD,
+			       kmq_object_fd(self->c, self->h->ho), &event));
+	EXPECT_EQ(0, epoll_wait(fd, &event, 1, 0));
+	PUTS(self->h, "A");
+	EXPECT_EQ(1, epoll_wait(fd, &event, 1, 0));
+	close(fd);
+}
+
 TEST_HARNESS_MAIN

@@ -281,4 +281,21 @@ TEST_F(q, limit_with_arrival_reports)
 	EXPECT_EQ(1, depth(R));
 }
 
+/* G-REP-1: a message that does not reach the buffer has not been delivered */
+TEST_F(q, no_report_for_a_bad_buffer)
+{
+	MQGMO gmo = { MQGMO_DEFAULT };
+	MQMD md = { MQMD_DEFAULT };
+	MQLONG length, cc, rc;
+
+	reports(self->c);
+	PUT("OK", self->h, "A " COD);
+	MQGET(self->d, self->k->ho, &md, &gmo, 100, (void *)8, &length, &cc,
+	      &rc);
+	EXPECT_STREQ("F2004", outcome(cc, rc));
+	EXPECT_EQ(0, depth(R));
+	GET("A", self->k, "");
+	EXPECT_EQ(1, depth(R));
+}
+
 TEST_HARNESS_MAIN

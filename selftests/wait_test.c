@@ -425,4 +425,30 @@ TEST_F(q, own_message_before_a_wait)
 	GET("B", self->h, "WT(20000)");
 }
 
+/* G-WAIT-4, G-WAIT-7: a browse that locks has its turn among removing gets */
+TEST_F(q, locking_browse_waits_its_turn)
+{
+	struct waiter *first, *second;
+
+	START(first, "i", "WT(20000)", 1);
+	START(second, "b", "BF LK WT(20000)", 2);
+	PUTS(self->h, "A; B");
+	EXPECT_STREQ("A", result(first));
+	EXPECT_STREQ("B", result(second));
+}
+
+/* G-INH-1: an alias inhibits the gets through it, and no others */
+TEST_F(q, alias_inhibited_while_others_wait)
+{
+	struct waiter *direct, *aliased;
+
+	ASSERT_STREQ("OK", define("KT.ALIAS", "alias target=" Q));
+	START(direct, "i", "WT(20000)", 1);
+	WAITS(aliased, opn(self->d, "KT.ALIAS", "i"), "WT(20000)", 2);
+	EXPECT_STREQ("OK", alter("KT.ALIAS", "alias get=1"));
+	EXPECT_STREQ("F2016", result(aliased));
+	PUTS(self->h, "A");
+	EXPECT_STREQ("A", result(direct));
+}
+
 TEST_HARNESS_MAIN

@@ -9,6 +9,8 @@ KERNELS ?= uml 6.1 6.12
 KERNEL ?= 6.12
 # Only test programs of these names (default: all).
 TESTS ?=
+# Only these faults in "make mutate" (default: all).
+FAULTS ?=
 
 PREFIX ?= /usr
 LIBDIR ?= $(PREFIX)/lib/x86_64-linux-gnu
@@ -41,6 +43,7 @@ help:
 	@echo '  make tools      the command line tools'
 	@echo '  make selftests  the test programs, without running them'
 	@echo '  make lint       style and static checks of the kernel code'
+	@echo '  make mutate     plant faults in the module: do the tests notice?'
 	@echo '  make bench      how fast it is'
 	@echo '  make install    library, headers, tools, rules for udev, and the'
 	@echo '                  module (DKMS)'
@@ -53,6 +56,7 @@ help:
 	@echo '  KERNELS="$(KERNELS)"'
 	@echo '                  kernels for check; also debug, kcsan'
 	@echo '  TESTS="..."     only these test programs in check'
+	@echo '  FAULTS="..."    only these faults in mutate; names or patterns'
 	@echo '  KERNEL=$(KERNEL)     kernel for run, vm and bench'
 	@echo '  DESTDIR= PREFIX=$(PREFIX)'
 	@echo '                  where install puts things'
@@ -92,6 +96,10 @@ check:
 lint:
 	@selftests/deps lint modules
 	@selftests/lint
+
+mutate:
+	@selftests/deps mutate
+	@set -f; selftests/mutate/run $(FAULTS)
 
 # Figures are for 6.1 unless another kernel is asked for.
 bench: lib
@@ -176,6 +184,6 @@ clean:
 	@[ ! -e userlib/Makefile ] || $(MAKE) -C userlib clean
 	@$(MAKE) -C selftests clean
 
-.PHONY: help deps modules lib tools selftests run vm check lint bench \
+.PHONY: help deps modules lib tools selftests run vm check lint mutate bench \
 	install install-user install-system install-module \
 	uninstall uninstall-user uninstall-system uninstall-module clean

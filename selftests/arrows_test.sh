@@ -5,7 +5,7 @@
 # and one without.  Silent if all is well.
 set -eu
 
-arrows=$(cd "$(dirname "$0")/.." && pwd)/arrows
+arrows=$(cd "$(dirname "$0")" && pwd)/arrows
 tree=$(mktemp -d)
 trap 'rm -rf "$tree"' EXIT
 failed=0

@@ -15,6 +15,7 @@
 #include <sys/statvfs.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
+#include <time.h>
 #include <unistd.h>
 #include "q_fixture.h"
 
@@ -136,6 +137,16 @@ static void ask(struct mqh *h, const char *q, int turn)
 	must(!h->rc);
 }
 
+/* A real-time process leaves most of the processor to others, however slow it is. */
+static void rest(void)
+{
+	static clock_t before;
+	clock_t now = clock();
+
+	nap(2 + (before ? 8000 * (now - before) / CLOCKS_PER_SEC : 0));
+	before = now;
+}
+
 static void ask_busy(void)
 {
 	struct mqh *h = opn(conn(), Q, "qs");
@@ -146,7 +157,7 @@ static void ask_busy(void)
 		shared->asking = 1;
 		ask(h, Q, turn);
 		shared->asking = 0;
-		nap(2);
+		rest();
 	}
 }
 
@@ -176,7 +187,7 @@ static void ask_other(void)
 			shared->slept += sleeps() - before;
 			shared->met++;
 		}
-		nap(2);
+		rest();
 	}
 }
 
